@@ -22,7 +22,7 @@ export class ByteRange {
 }
 
 /** Up to this length, a loop converts ASCII faster than `TextEncoder` and `TextDecoder` do. */
-export const ASCII_LOOP_LENGTH_MAX = 64;
+const ASCII_LOOP_LENGTH_MAX = 64;
 
 /** Encodes `text` as UTF-8. */
 export function utf8(text: string): Uint8Array {
@@ -122,10 +122,7 @@ export function sharedPrefixBytes(a: Uint8Array, b: Uint8Array): number {
   return shared;
 }
 
-/** Below this length, a loop copies faster than `set` does. */
-const COPY_BYTES_MIN = 32;
-
-/** Copies `from[at, end)` to offset `to` of `into`. */
+/** Copies `from[at, end)` to offset `to` of `into`. Copying a whole array creates no view. */
 export function copyBytes(
   from: Uint8Array,
   at: number,
@@ -133,10 +130,7 @@ export function copyBytes(
   into: Uint8Array,
   to: number,
 ): void {
-  const length = end - at;
-  if (length < COPY_BYTES_MIN)
-    for (let i = 0; i < length; i++) into[to + i] = from[at + i] as number;
-  else into.set(length === from.length ? from : from.subarray(at, end), to);
+  into.set(end - at === from.length ? from : from.subarray(at, end), to);
 }
 
 /** Concatenates `parts` into a new array. */
@@ -163,19 +157,6 @@ export function prefixEnd(prefix: Uint8Array): Uint8Array | undefined {
   const end = copyOf(prefix.subarray(0, length));
   end[length - 1] = (end[length - 1] as number) + 1;
   return end;
-}
-
-const DIGITS = '0123456789abcdef';
-
-/** Encodes bytes as lowercase hexadecimal. `hex(Uint8Array.of(1, 255))` is `'01ff'`. */
-export function hex(bytes: Uint8Array): string {
-  const digits = new Uint8Array(2 * bytes.length);
-  for (let i = 0; i < bytes.length; i++) {
-    const byte = bytes[i] as number;
-    digits[2 * i] = DIGITS.charCodeAt(byte >> 4);
-    digits[2 * i + 1] = DIGITS.charCodeAt(byte & 15);
-  }
-  return text(digits);
 }
 
 /**

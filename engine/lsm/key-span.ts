@@ -1,6 +1,6 @@
 // Half-open key ranges with an optional upper bound, and the scan options that specify one.
 
-import { compareBytes, copyBytes, copyOf, EMPTY_BYTES, prefixEnd } from '../base/bytes.ts';
+import { compareBytes, copyOf, EMPTY_BYTES, prefixEnd } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 
 /** The keys from `start` (inclusive) to `end` (exclusive). An undefined `end` is unbounded. */
@@ -12,7 +12,7 @@ export interface KeySpan {
 /** Returns the smallest key after `key`, which is `key` followed by a zero byte. */
 export function successor(key: Uint8Array): Uint8Array<ArrayBuffer> {
   const next = new Uint8Array(key.length + 1);
-  copyBytes(key, 0, key.length, next, 0);
+  next.set(key);
   return next;
 }
 

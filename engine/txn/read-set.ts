@@ -76,9 +76,9 @@ export class ReadSet {
       this.#bytes = grown;
     }
     let at = writeVarint(this.#bytes, this.#size, start.length);
-    copyBytes(start, 0, start.length, this.#bytes, at);
+    this.#bytes.set(start, at);
     at = writeVarint(this.#bytes, at + start.length, endCode);
-    copyBytes(end, 0, end.length, this.#bytes, at);
+    this.#bytes.set(end, at);
     this.#size = at + end.length;
   }
 }

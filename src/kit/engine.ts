@@ -12,7 +12,7 @@ export { WriteQueue } from '../../engine/api/local/write-queue.ts';
 export { yieldIfDue } from '../../engine/api/scheduling.ts';
 export { restoreUntil, runSteps as runToEnd } from '../../engine/archive/restore.ts';
 export { type ArchiveWriter, BaseWriter } from '../../engine/archive/writer.ts';
-export { compareBytes, concatBytes, equalBytes, hex, show } from '../../engine/base/bytes.ts';
+export { compareBytes, concatBytes, equalBytes, show } from '../../engine/base/bytes.ts';
 export { crc32 } from '../../engine/base/crc32.ts';
 export { ERROR_CODES } from '../../engine/base/errors.ts';
 export { fileText, previewText } from '../../engine/base/file-text.ts';

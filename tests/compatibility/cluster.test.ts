@@ -4,7 +4,6 @@
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { hex } from '../../engine/base/bytes.ts';
 import { DATABASE_CODEC } from '../../engine/distributed/codec.ts';
 import { decodeRecord, encodeRecord, stampRecord } from '../../engine/distributed/records.ts';
 import { SurvivingBatches } from '../../engine/distributed/recovery/batches.ts';
@@ -30,7 +29,7 @@ describe.each(releasesWith('wire.json'))('release %s', (release) => {
     for (const { value, bytes } of wire.messages) {
       const message = DATABASE_CODEC.decode(fromHex(bytes), 1, 2)!;
       expect(plainJson(message)).toEqual(value);
-      expect(hex(DATABASE_CODEC.encode(1, 2, message))).toBe(bytes);
+      expect(DATABASE_CODEC.encode(1, 2, message).toHex()).toBe(bytes);
     }
   });
 
@@ -38,7 +37,7 @@ describe.each(releasesWith('wire.json'))('release %s', (release) => {
     for (const { value, bytes } of wire.records) {
       const { record, timeMs } = decodeRecord(fromHex(bytes));
       expect(plainJson({ record, timeMs })).toEqual(value);
-      expect(hex(stampRecord(encodeRecord(record), timeMs))).toBe(bytes);
+      expect(stampRecord(encodeRecord(record), timeMs).toHex()).toBe(bytes);
     }
   });
 });

@@ -5,7 +5,6 @@ import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { hex } from '../../engine/base/bytes.ts';
 import { OpfsFiles } from '../../engine/env/opfs/files-opfs.ts';
 import { OpfsPool } from '../../engine/env/opfs/pool.ts';
 import type { Program } from '../../engine/env/program.ts';
@@ -60,7 +59,7 @@ async function contentsOf(files: FilesSource, nowMs: number): Promise<Entries> {
   expect(problems).toEqual([]);
   const entries = await db.scan().all();
   await db.close();
-  return entries.map(([key, value]) => [hex(key), hex(value)]);
+  return entries.map(([key, value]) => [key.toHex(), value.toHex()]);
 }
 
 describe.each(fixtureNames(RELEASED))('version %s', (version) => {

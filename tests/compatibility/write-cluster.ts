@@ -12,7 +12,6 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as fc from 'fast-check';
 import { zipSync } from 'fflate';
-import { hex } from '../../engine/base/bytes.ts';
 import type { Database } from '../../engine/index.ts';
 import { Processes } from '../cli/cluster/processes.ts';
 import { freePorts } from '../engine/conformance/drivers/free-ports.ts';
@@ -98,11 +97,11 @@ async function wireSamples(checkout: string, directory: string) {
   return {
     messages: (await samples(MESSAGES)).map((value) => ({
       value,
-      bytes: hex(DATABASE_CODEC.encode(1, 2, value)),
+      bytes: DATABASE_CODEC.encode(1, 2, value).toHex(),
     })),
     records: [...(await samples(RECORDS)), roster].map((record, timeMs) => ({
       value: { record, timeMs },
-      bytes: hex(stampRecord(encodeRecord(record), timeMs)),
+      bytes: stampRecord(encodeRecord(record), timeMs).toHex(),
     })),
   };
 }

@@ -195,10 +195,7 @@ export class RemoteBackend implements Backend {
   }
 
   #startGroup(sync: SyncMode | undefined, openEnded: readonly number[] | undefined): PendingWrites {
-    let settle: PendingWrites['settle'] = () => {};
-    const done = new Promise<void>((resolve) => {
-      settle = resolve;
-    });
+    const { promise: done, resolve: settle } = Promise.withResolvers<void>();
     const pending = { sync, payloads: [], openEnded, done, settle };
     soon(() => {
       if (this.#pending === pending) this.#sendWrites();

@@ -5,7 +5,7 @@
 //     00 'c' joined start    the descriptor of one replica
 //     01 key                 a user key
 
-import { copyBytes, prefixEnd } from '../../base/bytes.ts';
+import { prefixEnd } from '../../base/bytes.ts';
 import { putU64 } from '../../base/little-endian.ts';
 import { KEY_BYTES_MAX } from '../../lsm/entry.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
@@ -24,7 +24,7 @@ const AFTER_USERS = Uint8Array.of(2);
 export function userKey(key: Uint8Array): Uint8Array {
   const stored = new Uint8Array(key.length + 1);
   stored[0] = USER_PREFIX;
-  copyBytes(key, 0, key.length, stored, 1);
+  stored.set(key, 1);
   return stored;
 }
 

@@ -5,6 +5,7 @@
 // A frame with `to` = 0 is a control message for the process itself (greeting.ts). Large messages
 // are split across several frames (multiplexer.ts).
 
+import { plain } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { layout, u16, u32, viewOf } from '../../base/layout.ts';
 import { putU32 } from '../../base/little-endian.ts';
@@ -82,15 +83,7 @@ export class FrameReader {
 
 /** Concatenates chunks of `sizeBytes` in total. A single chunk is not copied. */
 export function joined(chunks: readonly Uint8Array[], sizeBytes: number): Uint8Array {
-  const [first] = chunks;
-  if (chunks.length === 1 && first !== undefined) return first;
-  const whole = new Uint8Array(sizeBytes);
-  let at = 0;
-  for (const chunk of chunks) {
-    whole.set(chunk, at);
-    at += chunk.length;
-  }
-  return whole;
+  return chunks.length === 1 ? (chunks[0] as Uint8Array) : plain(Buffer.concat(chunks, sizeBytes));
 }
 
 function tooLong(length: number, bytesMax: number): FerrisError {

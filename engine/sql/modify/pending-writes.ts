@@ -26,10 +26,7 @@ const ID_OVERHEAD_BYTES = 32;
 
 /** Returns a string that identifies `key` in a `Map`. */
 export function keyId(key: Uint8Array): string {
-  // V8 spreads a plain array much faster than a typed one.
-  const codes: number[] = new Array(key.length);
-  for (let i = 0; i < key.length; i++) codes[i] = key[i] as number;
-  return String.fromCharCode.apply(null, codes);
+  return Reflect.apply(String.fromCharCode, undefined, key);
 }
 
 /** Most statements use few keys, and comparing those is faster than computing a `keyId`. */

@@ -112,13 +112,8 @@ function parseSafely<W, A extends AnyAction, S, E extends AnyEvent>(
 
 function parseJson(base64Url: string): unknown {
   try {
-    return JSON.parse(text(fromBase64Url(base64Url)));
+    return JSON.parse(text(Uint8Array.fromBase64(base64Url, { alphabet: 'base64url' })));
   } catch {
     return undefined;
   }
-}
-
-function fromBase64Url(characters: string): Uint8Array {
-  const binary = atob(characters.replaceAll('-', '+').replaceAll('_', '/'));
-  return Uint8Array.from(binary, (character) => character.charCodeAt(0));
 }

@@ -75,10 +75,3 @@ export async function outcomeOf(call: () => unknown): Promise<unknown> {
 export function nextTick(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }
-
-/** Reads a stream or scan to its end. */
-export async function collect<T>(source: AsyncIterable<T>): Promise<T[]> {
-  const items: T[] = [];
-  for await (const item of source) items.push(item);
-  return items;
-}

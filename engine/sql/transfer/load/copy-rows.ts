@@ -112,7 +112,7 @@ export class RowCopier {
     const tuples = rows.map(() => tuple).join(',');
     // OR ABORT overrides a constraint's own ON CONFLICT clause, which could discard a row.
     const insert = `INSERT OR ABORT INTO ${quoteName(this.#table.name)} (${this.#columnList}) VALUES ${tuples}`;
-    const values = ([] as SqlValue[]).concat(...rows); // several times faster than `flat`
+    const values = rows.flat();
     try {
       return yield* rejectionOf(insert, values);
     } catch (error) {

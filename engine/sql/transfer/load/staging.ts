@@ -5,13 +5,7 @@
 // to the size of the input.
 
 import type { Database, PreparedStatement, Sqlite3Static } from '@sqlite.org/sqlite-wasm';
-import {
-  ASCII_LOOP_LENGTH_MAX,
-  asciiAt,
-  compareBytes,
-  copyAt,
-  EMPTY_BYTES,
-} from '../../../base/bytes.ts';
+import { compareBytes, copyAt, EMPTY_BYTES } from '../../../base/bytes.ts';
 import { FerrisError } from '../../../base/errors.ts';
 import type { Row, SqlValue } from '../../values/value.ts';
 import type { ScratchFile } from './scratch.ts';
@@ -199,8 +193,6 @@ export class Staging {
     // Growing the memory detaches the view, which then has no length.
     if (end > this.#heap.length) this.#heap = wasm.heap8u();
     if (type === capi.SQLITE_BLOB) return copyAt(this.#heap, start, end);
-    const ascii = end - start > ASCII_LOOP_LENGTH_MAX ? undefined : asciiAt(this.#heap, start, end);
-    if (ascii !== undefined) return ascii;
     const bytes = this.#heap.subarray(start, end);
     try {
       return strictUtf8.decode(bytes);

@@ -1,6 +1,6 @@
 // The steps and event descriptions of the skip list figure.
 
-import { hex, utf8 } from '../../../kit/engine.ts';
+import { utf8 } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption, CaptionSource } from '../../../kit/play/caption.ts';
 import { fullCaption } from '../../../kit/play/full.ts';
@@ -67,7 +67,7 @@ function withComparisons(passage: ListPassage, steps: readonly StepDraft[]): Ste
   return [...details, ...steps].sort((a, b) => endOf(a) - endOf(b));
 }
 
-const firstByte = (key: string) => code(`0x${hex(utf8(key).subarray(0, 1))}`);
+const firstByte = (key: string) => code(`0x${utf8(key).subarray(0, 1).toHex()}`);
 
 function searched(passage: ListPassage): StepDraft {
   const { target = '', steps } = passage.after;

@@ -7,7 +7,7 @@ import { nodeFiles, open } from '../../../../package/node.ts';
 import { scratch } from '../../../cli/ferrisdb.ts';
 import { Sqlite } from '../../../support/sqlite.ts';
 import { sampleSize } from '../../../support/tiers.ts';
-import { BACKENDS, type BackendName, collect, openEmpty } from '../../api/backends.ts';
+import { BACKENDS, type BackendName, openEmpty } from '../../api/backends.ts';
 
 const SCHEMA = `
   CREATE TABLE parent (id INTEGER PRIMARY KEY, n INTEGER UNIQUE);
@@ -29,7 +29,7 @@ describe.each(BACKENDS)('on the %s backend', (backend) => {
   test('a transaction is isolated, and its conflict is retryable', async () => {
     const { sql, connection } = await setUp(backend);
     await connection.exec('BEGIN IMMEDIATE; UPDATE parent SET n = n + 1');
-    expect(await collect(connection.stream('SELECT n FROM parent'))).toEqual([{ n: 1 }]);
+    expect(await Array.fromAsync(connection.stream('SELECT n FROM parent'))).toEqual([{ n: 1 }]);
     expect(await sql`UPDATE parent SET n = n + 10 RETURNING n`).toEqual([{ n: 10 }]);
     await expect(connection`COMMIT`).rejects.toMatchObject({
       code: 'FERRIS_CONFLICT',
@@ -88,7 +88,7 @@ test('random transactions and savepoints match SQLite', { tags: 'extended' }, as
     ];
     const expected: unknown[] = [await succeeds(() => sqlite.exec(text)), sqlite.isTransaction];
     for (const query of ['SELECT * FROM parent ORDER BY n', 'SELECT * FROM child ORDER BY 1']) {
-      actual.push(await collect(connection.stream(query)));
+      actual.push(await Array.fromAsync(connection.stream(query)));
       expected.push(sqlite.objects(query));
     }
     expect(actual, history.slice(-20).join('; ')).toEqual(expected);

@@ -6,7 +6,7 @@ import { Random, SimulatedCluster, TICKS_PER_MS } from '../../../../engine/index
 import { driverOf } from '../../../../engine/sql/database.ts';
 import { type ResultRow, type SqlDatabase, sqlDatabase } from '../../../../engine/sql/index.ts';
 import { sampleSize } from '../../../support/tiers.ts';
-import { BACKENDS, type BackendName, collect, nextTick, openEmpty } from '../../api/backends.ts';
+import { BACKENDS, type BackendName, nextTick, openEmpty } from '../../api/backends.ts';
 import { POLL_OPTIONS } from '../../api/subscriber.ts';
 
 const SCHEMA = `
@@ -31,7 +31,7 @@ function follow(sql: SqlDatabase, text: string) {
   const unsubscribe = sql.subscribe(text, (rows) => results.push(rows), { onError });
   onTestFinished(unsubscribe);
   const sees = (rows: unknown) => expect.poll(() => results.at(-1), POLL_OPTIONS).toEqual(rows);
-  const isCurrent = async () => sees(await collect(sql.stream(text)));
+  const isCurrent = async () => sees(await Array.fromAsync(sql.stream(text)));
   return { results, errors, unsubscribe, sees, isCurrent };
 }
 
