@@ -1,4 +1,4 @@
-// Freezes SQL tables that need format version 2 (engine/sql/storage/versions.ts); write.ts calls it.
+// Freezes SQL tables with the features that format version 1 lacked; write.ts calls it.
 //
 //     sql-2.export    the keys and values of a database that holds the tables below
 //     sql-2.json      for each feature, statements and the rows or error codes that they produce

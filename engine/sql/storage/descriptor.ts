@@ -18,11 +18,10 @@ import type {
   TableDefinition,
   View,
 } from './schema.ts';
-import { fitsVersion1 } from './versions.ts';
 
 /** The version of the key layout and the value encoding, which the format key holds. */
 export const LAYOUT_VERSION = 1n;
-/** The newest version of a descriptor. versions.ts decides which tables need it. */
+/** The version of new descriptors. Version 1 stores foreign keys in another form. */
 const DESCRIPTOR_VERSION = 2n;
 
 interface StoredTable extends Omit<TableDefinition, 'columns' | 'foreignKeys'> {
@@ -39,8 +38,7 @@ interface Version1ForeignKey extends Omit<ForeignKey, 'onDelete' | 'onUpdate' | 
 export function encodeDescriptor(descriptor: TableDefinition | View | MissingTable): Uint8Array {
   if ('kind' in descriptor)
     return encodeValues([DESCRIPTOR_VERSION, JSON.stringify({ ...descriptor, select: undefined })]);
-  const { columns, primaryKey, indexes, foreignKeys } = descriptor;
-  const isVersion1 = fitsVersion1(descriptor);
+  const { columns, primaryKey, indexes } = descriptor;
   const stored: StoredTable = {
     ...descriptor,
     columns: columns.map((column) => ({
@@ -49,9 +47,8 @@ export function encodeDescriptor(descriptor: TableDefinition | View | MissingTab
     })),
     primaryKey: storedIndex(primaryKey),
     indexes: indexes.map(storedIndex),
-    foreignKeys: isVersion1 ? foreignKeys.map(toVersion1) : foreignKeys,
   };
-  return encodeValues([isVersion1 ? 1n : DESCRIPTOR_VERSION, JSON.stringify(stored)]);
+  return encodeValues([DESCRIPTOR_VERSION, JSON.stringify(stored)]);
 }
 
 /** @throws FERRIS_UNSUPPORTED for a newer format version, or FERRIS_CORRUPTION */
@@ -119,13 +116,6 @@ function storedIndex(index: IndexDefinition): IndexDefinition {
   const { id, name, parts, unique, state, origin, whereSql, onConflict } = index;
   const optional = { ...(whereSql && { whereSql }), ...(onConflict && { onConflict }) };
   return { id, name, parts, unique, state, origin, ...optional };
-}
-
-function toVersion1({ onDelete, onUpdate, deferred: _, ...rest }: ForeignKey): Version1ForeignKey {
-  const restricts: string[] = [];
-  if (onDelete === 'RESTRICT') restricts.push('DELETE');
-  if (onUpdate === 'RESTRICT') restricts.push('UPDATE');
-  return { ...rest, restricts };
 }
 
 function fromVersion1({ restricts, ...rest }: Version1ForeignKey): ForeignKey {

@@ -85,7 +85,7 @@ export interface ForeignKey {
   /** True if the constraint is checked at the commit instead of after each statement. */
   readonly deferred: boolean;
   readonly name?: string;
-  /** Set if the parent may lack a unique key of the same types, which format version 1 requires. */
+  /** Set if the parent may lack a unique key of the same types. */
   readonly unmatched?: true;
 }
 

@@ -116,20 +116,21 @@ test('keys are described by table, index and values', () => {
   expect(describeKey(Uint8Array.of(1), tables).kind).toBe('unknown');
 });
 
-/** Loads what `script` stored when its format version was new. Never regenerate a fixture. */
-function openFixture(name: string, script: string): TestDatabase {
+/** Loads what a script stored when its format version was new. Never regenerate a fixture. */
+function openFixture(name: string): TestDatabase {
   const db = new TestDatabase();
   const fixture = readFileSync(new URL(name, import.meta.url), 'utf8');
   const entries = fixture.split('\n').flatMap((line) => (line ? [line.split(':')] : []));
   for (const [key, value] of entries) db.put(Uint8Array.fromHex(key!), Uint8Array.fromHex(value!));
-  expect(
-    new TestDatabase(script).entries().map((entry) => entry.map((bytes) => bytes.toHex())),
-  ).toEqual(entries);
   return db;
 }
 
 test('version 1 of the format stays readable and writable', () => {
-  const db = openFixture('format-1.txt', SCRIPT);
+  const db = openFixture('format-1.txt');
+  const schemaByte = schemaKey(DEFAULT_PREFIX, 'format')[DEFAULT_PREFIX.length];
+  const dataOf = (from: TestDatabase) =>
+    from.entries().filter(([key]) => key[DEFAULT_PREFIX.length] !== schemaByte);
+  expect(dataOf(new TestDatabase(SCRIPT))).toEqual(dataOf(db));
   expect(db.sql.run('SELECT * FROM users ORDER BY score DESC').rows).toEqual([
     [2n, null, 2, 'free'],
     [1n, 'é', -1.5, 'free'],
@@ -155,7 +156,8 @@ const SCRIPT_2 = `
   PRAGMA user_version = 7`;
 
 test('version 2 of the format stays readable and writable', () => {
-  const db = openFixture('format-2.txt', SCRIPT_2);
+  const db = openFixture('format-2.txt');
+  expect(new TestDatabase(SCRIPT_2).entries()).toEqual(db.entries());
   expect(db.column('SELECT name FROM kinds')).toEqual(['real', 'integer', 'text', 'blob']);
   expect(db.column('PRAGMA user_version')).toEqual([7n]);
   expect(() => db.sql.run('INSERT INTO items (v) VALUES (1)')).toThrow('UNIQUE');
