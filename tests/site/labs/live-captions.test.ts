@@ -71,14 +71,14 @@ function captionsOf(steps: readonly Step[]): string[] {
 
 describe('the captions are true and readable when', { tags: 'extended' }, () => {
   test('the leader is killed', () => {
-    const captions = captionsOf([kill(1), 38, 'repair', 15]);
+    const captions = captionsOf([kill(1), 42, 'repair', 15]);
     expect(captions).toMatchInlineSnapshot(`
       [
         "Leader A has crashed, so throughput falls until the other coordinators elect a new leader and the clients find it.",
-        "Transfers commit again under the new leader, C, and the total is still $800: no transfer was lost or applied twice.",
+        "Transfers commit again under the new leader, B, and the total is still $800: no transfer was lost or applied twice.",
         "A is off, but the other coordinators are still a majority, so transfers can commit. Losing one more would stop the bank.",
         "A restarts from its disk and catches up on the log entries that it missed.",
-        "Each coin is a transfer. The leader, C, copies it to the followers, commits it once a majority has it on disk, and then sends it to the servers that store the two accounts.",
+        "Each coin is a transfer. The leader, B, copies it to the followers, commits it once a majority has it on disk, and then sends it to the servers that store the two accounts.",
       ]
     `);
   });
@@ -88,8 +88,8 @@ describe('the captions are true and readable when', { tags: 'extended' }, () => 
     expect(captions).toMatchInlineSnapshot(`
       [
         "Leader A has crashed, so throughput falls until the other coordinators elect a new leader and the clients find it.",
-        "C is the new leader, but clients cannot read current balances until the storage servers stop waiting for A and follow C.",
-        "Transfers commit again under the new leader, C, and the total is still $800: no transfer was lost or applied twice.",
+        "B is the new leader, but clients cannot read current balances until the storage servers stop waiting for A and follow B.",
+        "Transfers commit again under the new leader, B, and the total is still $800: no transfer was lost or applied twice.",
       ]
     `);
   });

@@ -136,7 +136,8 @@ const newLeader: Rule = (situation) => {
   const name = machineName(leader.id);
   const firstVersion = state.log.find(({ atTicks }) => atTicks >= sinceTicks)?.version ?? 0;
   const isStorageBehind = state.storage.every(({ applied }) => applied < firstVersion);
-  const isStalled = nowTicks >= chartedTicks + WINDOW_TICKS;
+  // A caption stays for its reading time, so a throughput that is about to reach zero counts too.
+  const isStalled = nowTicks >= chartedTicks + 0.8 * WINDOW_TICKS;
   if (previous.leader !== leader.id && (isStorageBehind || isStalled))
     return `${name} is the new leader, but clients cannot read current balances until the storage servers stop waiting for ${machineName(previous.leader)} and follow ${name}.`;
   const title = previous.leader === leader.id ? 'the reelected leader' : 'the new leader';
