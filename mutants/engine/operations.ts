@@ -28,7 +28,7 @@ export const OPERATIONS_MUTANTS: readonly Mutant[] = [
       },
       {
         file: 'engine/distributed/identity/gate.ts',
-        find: 'const admitted = entry === undefined ? this.#admit(node, witnesses, waitedMs) : this.#identity;',
+        find: 'const admitted = entry === undefined ? this.#admit(node, waitedMs) : this.#identity;',
         replace: 'const admitted = this.#identity;',
       },
       {
