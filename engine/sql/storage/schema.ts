@@ -168,9 +168,7 @@ export type NamedColumns = Pick<Table, 'name' | 'columns'>;
 
 /** Returns the form in which names are compared. As in SQLite, only ASCII letters are folded. */
 export function foldName(name: string): string {
-  for (let i = 0; i < name.length; i++)
-    if (name.charCodeAt(i) > 0x7f) return name.replace(/[A-Z]+/g, (run) => run.toLowerCase());
-  return name.toLowerCase();
+  return name.replace(/[A-Z]+/g, (run) => run.toLowerCase());
 }
 
 /** Returns the position of the visible column with this name, or -1. */
