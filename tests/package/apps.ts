@@ -50,17 +50,17 @@ export const NEXT: App = {
 };
 
 export const WEBPACK: App = {
-  packages: ['webpack@5.114.3', 'webpack-cli@7.3.4'],
+  packages: ['webpack@5.114.6', 'webpack-cli@8.1.2'],
   files: { 'src/visit.js': visit('openLazy'), 'src/index.js': MAIN, 'dist/index.html': PAGE },
 };
 
 export const SVELTEKIT: App = {
   packages: [
-    '@sveltejs/adapter-static@4.0.1',
-    '@sveltejs/kit@3.5.3',
-    '@sveltejs/vite-plugin-svelte@7.4.0',
-    'svelte@5.57.3',
-    'vite@8.3.8',
+    '@sveltejs/adapter-static@4.0.2',
+    '@sveltejs/kit@3.7.1',
+    '@sveltejs/vite-plugin-svelte@7.5.0',
+    'svelte@5.66.0',
+    'vite@8.4.6',
   ],
   files: {
     'vite.config.js': `

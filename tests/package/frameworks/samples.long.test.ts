@@ -12,7 +12,7 @@ import { compiledUrl } from '../../support/compiled.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const TIMEOUT_MS = 600_000; // npm, on a slow network and a shared machine
-const PACKAGES = 'jsdom@29.1.1 react@19.3.1 react-dom@19.3.1 svelte@5.57.3 vue@3.5.48';
+const PACKAGES = 'jsdom@31.3.0 react@19.3.1 react-dom@19.3.1 svelte@5.66.0 vue@3.5.49';
 
 let cwd = '';
 
