@@ -9,6 +9,7 @@ import { PROGRESS_KEY } from '../../src/kit/exercise/progress-key.ts';
 import { scriptOf } from '../../src/kit/play/history.ts';
 import { encodeLink } from '../../src/kit/play/link.ts';
 import { scenarios } from '../support/browser/scenarios.ts';
+import { readFixture } from './fixtures.ts';
 import PUBLISHED from './published-figures.json' with { type: 'json' };
 
 /** Returns the words in all values of these attributes on a built page. */
@@ -64,6 +65,19 @@ for (const page of Object.keys(PUBLISHED).filter((one) => namesOn(one, 'data-mov
       }
       await expect(tab.locator('.figure:visible')).toHaveCount(1);
     }
+  });
+
+for (const [page, link] of [
+  ['operation/one-put/', readFixture('11223b8', 'links.json')['one-put']],
+  ['lab/database/', readFixture('0165111b', 'live-links.json')[0].link],
+])
+  test(`a link of another version says so on the first screen: /${page}`, {
+    tag: '@phone',
+  }, async ({ page: tab }) => {
+    await tab.goto(page + link);
+    const notice = tab.getByRole('alert').filter({ hasText: 'another version' });
+    await notice.waitFor();
+    await expect(notice).toBeInViewport({ ratio: 1 });
   });
 
 test('progress saved before two chapters were merged counts for the merged one', async ({

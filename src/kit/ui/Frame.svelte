@@ -134,6 +134,7 @@ function onkeydown(event: KeyboardEvent): void {
     <p class="figure-question" id="{uid}-question"><Prose text={question} />{@render cover?.()}</p>
     {@render head()}
   </header>
+  {#if refusal}{@render note(refusal, 'alert')}{/if}
   {@render children?.()}
   <div class="figure-controls">
     <Transport {player} {stepper} parts={transport} onshare={linkHere && share} />
@@ -168,7 +169,6 @@ function onkeydown(event: KeyboardEvent): void {
       'status',
     )}
   {/if}
-  {#if refusal}{@render note(refusal, 'alert')}{/if}
   {@render foot()}
 </figure>
 
