@@ -49,7 +49,7 @@ const engine = {
 };
 const { MAP_MACHINE } = await importFrom(checkout, 'engine/teaching/raft-kv/map-machine.ts');
 const { storeMachine } = await importFrom(checkout, 'engine/teaching/raft-kv/store-machine.ts');
-const { open, nodeFiles, utf8, hex } = engine;
+const { open, nodeFiles, utf8 } = engine;
 engine.useDeflate();
 
 /** The moment at which everything was written. */
@@ -97,7 +97,7 @@ async function contentsOf(source: FilesSource, nowMs: number): Promise<[string, 
   const db = await openAt(source, nowMs);
   const entries = await db.scan().all();
   await db.close();
-  return entries.map(([key, value]) => [hex(key), hex(value)]);
+  return entries.map(([key, value]) => [key.toHex(), value.toHex()]);
 }
 
 async function bytesOf(stream: ReadableStream<Uint8Array>): Promise<Uint8Array> {
@@ -213,7 +213,7 @@ async function writePool(): Promise<void> {
   await writeLayer(db, 'logged');
   mkdirSync(join(target, 'pool'));
   for (const [entry, bytes] of entries) save(`pool/${entry}`, bytes);
-  const contents = (await db.scan().all()).map(([key, value]) => [hex(key), hex(value)]);
+  const contents = (await db.scan().all()).map(([key, value]) => [key.toHex(), value.toHex()]);
   saveJson('pool.json', contents);
 }
 
