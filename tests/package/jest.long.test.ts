@@ -71,7 +71,12 @@ test('Jest needs no configuration', { timeout: TIMEOUT_MS }, () => {
   const required = SUITE.replace(/import (?:\* as )?(.*) from (.*);/g, 'const $1 = require($2);');
   writeFileSync(join(folder, 'plain.test.js'), required);
   writeFileSync(join(folder, 'typed.test.ts'), SUITE);
-  const compilerOptions = { target: 'es2022', module: 'commonjs', strict: true };
+  const compilerOptions = {
+    target: 'es2022',
+    module: 'commonjs',
+    strict: true,
+    types: ['jest', 'node'],
+  };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
   const jest = ['node_modules/jest/bin/jest.js', '--json', `--testTimeout=${TIMEOUT_MS}`];
   const expectToPass = (args: string[]): void =>
