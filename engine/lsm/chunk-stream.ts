@@ -24,7 +24,7 @@ import { FerrisError } from '../base/errors.ts';
 import { layout, magic, reserved, u16, u32, u64, viewOf } from '../base/layout.ts';
 
 /** The first 32 bytes of a stream. */
-export const StreamHeader = layout('stream header', {
+const StreamHeader = layout('stream header', {
   magic: magic('FDB_???\0', 'identifies the kind of stream'),
   version: u16('version of the format', 'version'),
   headerBytes: u16('size of this header: 32', 'length'),

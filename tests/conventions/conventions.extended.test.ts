@@ -233,7 +233,8 @@ const ENTRY_POINTS = [
 /** Checkers and inspectors that only tests call, but that depend on their module's internals. */
 const TEST_SUPPORT: Record<string, readonly string[]> = {
   'engine/lsm/expiry.ts': ['ExpiryHeader'],
-  'engine/lsm/memtable/picture.ts': ['headOf', 'stepsOf'],
+  'engine/lsm/memtable/picture.ts': ['headOf', 'nodesOf', 'stepsOf'],
+  'engine/sim/explore.ts': ['Explorer'],
   'engine/sql/schema/index-build.ts': ['copyRows'],
   'engine/sql/storage/check-indexes.ts': ['checkIndexes'],
   'src/kit/play/check-scenario.ts': ['checkCuts'],

@@ -21,7 +21,7 @@ import { layout, type Span, u8, u32, u64, viewOf } from '../../base/layout.ts';
 import { ByteReader, ByteWriter } from '../../wire/byte-cursor.ts';
 
 /** The header that precedes a command's key, expected value and value. */
-export const CommandHead = layout('command', {
+const CommandHead = layout('command', {
   client: u32('the client ID'),
   request: u64('the request number', 'sequence'),
   call: u8('1 get, 2 put, 3 delete, 4 compare and set, 5 add', 'type'),
