@@ -58,22 +58,22 @@ test('a transfer leads to its bytes and back by keyboard, without moving the run
 
   const follow = figure.getByRole('button', { name: 'Follow a transfer' });
   await follow.press('Enter');
-  await expectLevel(/^Gus pays Bob \$2$/);
+  await expectLevel(/^Hal pays Bob \$8$/);
   await figure.getByRole('button', { name: 'Replicate' }).press('Enter');
   await figure.getByRole('button', { name: 'Coordinator B, follower, on disk' }).press('Enter');
-  await expect(figure.locator('li[data-followed]')).toContainText('Gus = 82, Bob = 118');
+  await expect(figure.locator('li[data-followed]')).toContainText('Hal = 104, Bob = 116');
   await page.keyboard.press('Escape');
   await figure.getByRole('button', { name: 'Store', exact: true }).press('Enter');
   await figure.getByRole('button', { name: 'Look inside S1' }).press('Enter');
   await expectLevel(/^S1$/);
   await figure.getByRole('button', { name: 'Show its bytes' }).press('Enter');
   await expectLevel(/\.wal$/);
-  await expect(figure).toContainText('Bob’s balance of $118, as this transfer wrote it');
+  await expect(figure).toContainText('Bob’s balance of $116, as this transfer wrote it');
   const digits = figure.locator('.byte[data-event]');
-  await expect(digits).toHaveText(['31', '31', '38']);
+  await expect(digits).toHaveText(['31', '31', '36']);
   await expect(digits.last()).toBeInViewport();
   await expect(figure.locator('[data-machine="11"]')).toBeInViewport();
-  await expect(figure.locator('[data-node="11"] .marked')).toHaveText('Bob 118');
+  await expect(figure.locator('[data-node="11"] .marked')).toHaveText('Bob 116');
   await expect(figure.getByText('Total balance')).toContainText('$800');
 
   for (let i = 0; i < 3; i++) await page.keyboard.press('Escape');
@@ -87,16 +87,16 @@ test('the zoomed views keep up with the run', async ({ page }) => {
   const figure = await openPaused(page);
   await figure.locator('.flight[data-cargo="committed"]').first().click();
   const level = figure.locator('[aria-current="location"]');
-  await expect(level).toHaveText('Gus pays Bob $2');
+  await expect(level).toHaveText('Hal pays Bob $8');
   await figure.locator('.flight[data-cargo="pending"]').first().click();
-  await expect(level).toHaveText('Ann pays Eve $3');
-  await expect(figure.locator('.flight.followed')).toHaveText(['$3', '$3']);
+  await expect(level).toHaveText('Cy pays Fay $5');
+  await expect(figure.locator('.flight.followed')).toHaveText(['$5', '$5']);
   await figure.getByRole('button', { name: 'Play until it is stored' }).click();
   await expect(figure.getByRole('button', { name: /, (memtable|SSTable)$/ })).toHaveCount(4);
   await expect.poll(() => figure.evaluate((root: Live) => root.ferrisFigure.playing)).toBe(false);
   await advance(figure, 2_000);
   await expect(figure.getByRole('button', { name: /, SSTable$/ }).first()).toBeVisible();
-  await expect(level).toHaveText('Ann pays Eve $3');
+  await expect(level).toHaveText('Cy pays Fay $5');
 
   await figure.getByRole('button', { name: 'Cluster' }).click();
   await figure.locator('[data-machine="11"]').click();

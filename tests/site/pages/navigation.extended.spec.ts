@@ -69,7 +69,7 @@ test('the API reference is ordered by task, and links its members and errors', a
     'ref-tuple-after': 'tuple.after()',
   };
   for (const [id, title] of Object.entries(anchors)) {
-    const next = `(//*[@id="${id}"]/self::h3 | //*[@id="${id}"]/following::*[self::h2 or self::h3 or self::h4])[1]`;
+    const next = `(//*[@id="${id}"]/self::*[self::h3 or self::h4] | //*[@id="${id}"]/following::*[self::h2 or self::h3 or self::h4])[1]`;
     await expect(page.locator(`xpath=${next}`), id).toHaveText(title);
   }
 
