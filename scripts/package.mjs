@@ -105,7 +105,9 @@ function chunkPath({ moduleIds }) {
   const sources = moduleIds.filter((id) => isAbsolute(id));
   const hasUrl = (path) => RELATIVE_URL.test(readFileSync(path, 'utf8'));
   const path = sources.find(hasUrl) ?? sources.at(-1) ?? join(root, 'runtime.ts');
-  return relative(root, path).replaceAll('\\', '/').replace(/\.\w+$/, '.chunk.js');
+  return relative(root, path)
+    .replaceAll('\\', '/')
+    .replace(/\.\w+$/, '.chunk.js');
 }
 
 /** Writes a bundle in lib/browser/. `input` maps each file's name to its module. */

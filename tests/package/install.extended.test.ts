@@ -27,7 +27,7 @@ function expectOtherEntryPoints(folder: string): void {
   writeFileSync(join(folder, 'level.mjs'), imported);
   writeFileSync(join(folder, 'level.cjs'), required);
   for (const file of ['level.mjs', 'level.cjs'])
-      expect(run(process.execPath, [file], folder)).toBe('orange\n');
+    expect(run(process.execPath, [file], folder)).toBe('orange\n');
 }
 
 /** Checks `ferrisdb/sql`, which must accept a database from either kind of module. */
@@ -40,7 +40,8 @@ function expectSql(folder: string): void {
   const required = `const { memoryFiles, open } = require('ferrisdb'); const { sqlDatabase } = require('ferrisdb/sql');`;
   writeFileSync(join(folder, 'sql.mjs'), imported + job);
   writeFileSync(join(folder, 'sql.cjs'), required + job);
-  for (const file of ['sql.mjs', 'sql.cjs']) expect(run(process.execPath, [file], folder)).toBe('2\n');
+  for (const file of ['sql.mjs', 'sql.cjs'])
+    expect(run(process.execPath, [file], folder)).toBe('2\n');
 }
 
 /** Bundling must neither copy nor rename a class, and must keep the names in a stack trace. */
@@ -59,7 +60,7 @@ function expectReadableModules(folder: string): void {
   const job = `import { memoryFiles, open } from 'ferrisdb';
     await (await open({ files: memoryFiles() })).put(1, '').catch(({ stack }) => console.log(stack));`;
   writeFileSync(join(folder, 'stack.mjs'), job);
-  expect(run(process.execPath, ['stack.mjs'], folder)).toMatch(/encodeKey[^]*Database\.put /);
+  expect(run(process.execPath, ['stack.mjs'], folder)).toMatch(/encodeKey.*Database\.put /s);
 }
 
 test('installs from a tarball', { timeout: TIMEOUT_MS }, () => {

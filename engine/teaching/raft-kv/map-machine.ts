@@ -17,7 +17,7 @@ import { checkSession, readSession, type Session, writeSession } from './session
 import type { Applied, KeyValue, StateMachine, StateMachineKind } from './state-machine.ts';
 
 /** The header of a map snapshot. */
-export const MapHead = layout('map', {
+const MapHead = layout('map', {
   index: u64('the last entry that was applied', 'sequence'),
   stateHash: u32('running hash of all applied commands', 'checksum'),
   sessions: u32('number of sessions', 'length'),

@@ -82,7 +82,7 @@ function methodsOf(target: object | null): string[] {
 test('the table has every entry point', () => {
   const { exports } = JSON.parse(readFileSync('package.json', 'utf8'));
   const missing = Object.keys(exports).filter((name) => !(name in TABLE));
-  expect(missing.sort()).toEqual(['./conformance', './engine/*', './package.json', './worker']);
+  expect(missing.sort()).toEqual(['./conformance', './package.json', './worker']);
 });
 
 describe.each(subjectsOf(...Object.values(TABLE)))('%s', (_, subject) => {

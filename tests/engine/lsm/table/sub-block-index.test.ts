@@ -85,7 +85,7 @@ test.each(SEEDS)(
     // Compared at the end: a value has to outlive the reads after it.
     const wrong = answers.filter(
       ({ key, sequence, value }) =>
-        (value && value.toHex()) !== (sequence === 0 ? undefined : valueFor(key, sequence).toHex()),
+        value?.toHex() !== (sequence === 0 ? undefined : valueFor(key, sequence).toHex()),
     );
     expect(wrong.slice(0, 1)).toEqual([]);
     expect(disk.reads.filter((size) => size < SECTION_BYTES_MAX).length).toBeGreaterThan(2000);

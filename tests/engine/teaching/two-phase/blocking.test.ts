@@ -1,11 +1,11 @@
 // Shows that two-phase commit blocks: participants in doubt wait for a coordinator that is down.
 
 import { expect, test } from 'vitest';
+import { TICKS_PER_MS, type WorldEvent } from '../../../../engine/index.ts';
 import { FIRST_CLIENT } from '../../../../engine/sim/cluster-world.ts';
 import type { ParticipantView } from '../../../../engine/teaching/two-phase/participant.ts';
 import { printEvent } from '../../../../engine/trace/print.ts';
 import type { Recorder } from '../../../../engine/trace/recorder.ts';
-import { TICKS_PER_MS, type WorldEvent } from '../../../../engine/index.ts';
 import { expectGolden } from '../../../support/golden.ts';
 import { listened } from './runs.ts';
 
