@@ -2,7 +2,6 @@
 // configuration whenever a page changes, and `refreshContent` silently does nothing during that
 // time. The loader therefore confirms each refresh, and an unconfirmed refresh is repeated.
 
-import { setTimeout } from 'node:timers/promises';
 import type { RefreshContentOptions } from 'astro';
 import type { Loader } from 'astro/loaders';
 
@@ -28,7 +27,7 @@ export async function refreshUntilConfirmed(
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
     await refreshContent({ context });
     if (context.isConfirmed) return;
-    await setTimeout(RETRY_DELAY_MS);
+    await new Promise((resolve) => setTimeout(resolve, RETRY_DELAY_MS));
   }
   throw new Error('Astro did not load the new pages; check content.config.ts for errors');
 }

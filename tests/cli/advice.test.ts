@@ -36,6 +36,7 @@ function statusOf(layout: Layout): Promise<ClusterStatus> {
   const view = {
     leader: 3,
     tailBytes: 0,
+    replicationFactor: 3,
     coordinators: voters.map((node) => ({ node, role: 'follower', health: healthOf(node) })),
     ranges: ranges.map((nodes) => ({
       copies: nodes.map((server) => ({ server, serves: server !== layout.copying })),
@@ -49,6 +50,7 @@ function statusOf(layout: Layout): Promise<ClusterStatus> {
         state: down.includes(node) ? 'silent' : 'serves',
         health: node === layout.stalled ? 'stalled' : healthOf(node),
         isDraining: draining.includes(node),
+        replicas: ranges.filter((nodes) => nodes.includes(node)).length,
       })),
     metrics: { storage: { [layout.damaged ?? 0]: { damaged: 1 } } },
   } as unknown as DatabaseStatus;

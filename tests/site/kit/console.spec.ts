@@ -281,6 +281,6 @@ test('any page imports the module, and its types are served beside it', async ({
   expect(text).toBe('orange');
   const types = await page.request.get(address.replace(/\.js$/, '.d.ts'));
   expect(await types.text()).toContain("export * from './types/index.js'");
-  const index = await page.request.get(new URL('types/index.d.ts', address).href);
+  const index = await page.request.get(new URL('types/public.d.ts', address).href);
   expect(await index.text()).toContain('memoryFiles');
 });
