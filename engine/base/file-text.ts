@@ -7,11 +7,6 @@ import { FerrisError } from './errors.ts';
 
 export const LINE_ENDING = /\r\n?|\n/g;
 
-/**
- * UTF-16 without a byte-order mark is often valid UTF-8, but has a NUL in its first line or in that
- * line's ending. An export ends its header with CRLF, so its rows can start with a NUL.
- */
-export const NUL_IN_FIRST_LINE = /^[^\r\n]*[\r\n]?\0/;
 /** The CRLF of UTF-16 when it is read as UTF-8, and that of UTF-8 when it is read as UTF-16. */
 const FOREIGN_LINE_ENDING = /\r\0\n|\u0a0d/;
 /** A legacy decoder returns control and private-use characters for bytes that it cannot map. */
@@ -52,8 +47,8 @@ export function fileDecoder(
   }
 
   const allowsNul = selected !== undefined && encoding === 'utf-8';
-  if (!allowsNul && NUL_IN_FIRST_LINE.test(previewText(head, named)))
-    reject('has a NUL character', head[0] === 0 ? 'utf-16be' : 'utf-16le', 'utf-8');
+  if (!allowsNul && hasEarlyNul(previewText(head, named)))
+    reject('has a NUL character', head.indexOf(0) % 2 === 0 ? 'utf-16be' : 'utf-16le', 'utf-8');
 
   return (chunk) => {
     let text = carry;
@@ -91,6 +86,15 @@ export function fileText(bytes: Uint8Array, options?: DecodeOptions): string {
 /** Decodes the start of a file, replacing invalid bytes, so that its format can be recognized. */
 export function previewText(head: Uint8Array, encoding?: string): string {
   return createDecoder(markedEncoding(head) ?? encoding).decode(head);
+}
+
+/**
+ * UTF-16 without a byte-order mark is often valid UTF-8, but has a NUL in its first line or in that
+ * line's ending. Half of a character can resemble a line ending, so later endings count too, up to
+ * the first CRLF. An export ends its header with CRLF, so its rows can have NULs anywhere.
+ */
+export function hasEarlyNul(text: string): boolean {
+  return /^[^\r\n]*\0|\0[\r\n]|[\r\n]\0/.test(text.split('\r\n', 1)[0]!);
 }
 
 /** Returns the encoding that a byte-order mark declares. */

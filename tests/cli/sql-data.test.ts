@@ -89,6 +89,26 @@ describe('a NUL in the first line', () => {
     expect((await cli([...command, '--encoding=utf-16le'], { input })).status).toBe(0);
   });
 
+  // The first byte of 名 is a carriage return, and that of 上 is a line feed.
+  test.each(['名前,年\r\n山田,3\r\n', '名前\n山田\n', '上下,年\r山田,3\r'])(
+    'is found after the bytes of a line ending: %j',
+    async (text) => {
+      const little = Buffer.from(text, 'utf16le');
+      const inputs = { 'utf-16le': little, 'utf-16be': Buffer.from(little).swap16() };
+      for (const [encoding, bytes] of Object.entries(inputs)) {
+        const words = [newDirectory(), 'import', '-', '--table=t', '--header=1'];
+        const input = [bytes];
+        expect((await cli(words, { input })).stderr).toContain(`pass --encoding ${encoding}`);
+        await cli([...words, '--encoding', encoding], { input });
+        expect((await cli([words[0]!, 'sql', 'SELECT * FROM t'])).stdout).toContain('山田');
+      }
+    },
+  );
+
+  test.each(['k,v\r\n\0a,"\n\0"\r\n', 'k,v\na,b\0c\n'])('is not a later NUL: %j', async (input) => {
+    expect((await cli([newDirectory(), 'import', '-'], { input })).status).toBe(0);
+  });
+
   test.each([
     ['csv', ['import', '-', '--table=t']],
     ['sql', ['sql']],

@@ -1,7 +1,7 @@
 // Reads the output of drizzle-kit: a journal that lists the migrations, and an SQL file for each.
 
 import { FerrisError } from '../../base/errors.ts';
-import { fileText, markedEncoding, NUL_IN_FIRST_LINE } from '../../base/file-text.ts';
+import { fileText, hasEarlyNul, markedEncoding } from '../../base/file-text.ts';
 
 /** Migrations in a directory, for Node. */
 export interface MigrationFolder {
@@ -81,7 +81,7 @@ async function toMigration(tag: string, when: number, text: unknown): Promise<Mi
     throw invalidMigration(
       `the journal has no time for ${tag}; set its "when" to a number of milliseconds`,
     );
-  let problem = NUL_IN_FIRST_LINE.test(text) ? NOT_DECODED : undefined;
+  let problem = hasEarlyNul(text) ? NOT_DECODED : undefined;
   const script = text.replace(BREAKPOINT_OR_TEXT, (match) => {
     if (match === BREAKPOINT) return ';'.padEnd(match.length); // keeps the positions in errors
     if (match.startsWith('--') && match.split(BREAKPOINT)[1]?.trim())
