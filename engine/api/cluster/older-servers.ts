@@ -46,7 +46,8 @@ export class OlderServers {
     for (const at of offsets) {
       writes[at] = rawOperatorOf(writes[at] as number);
       if (writes[at] !== OPERATORS.min && writes[at] !== OPERATORS.max) continue;
-      const message = `min and max need every server to run version 0.8.0 or later; upgrade or remove node ${this.#nodes?.[0] ?? 1}, or pass { unsigned: true }`;
+      // A leader of version 0.7.0 records no upgrade, so a listed node may already be upgraded.
+      const message = `min and max need every server to run version 0.8.0 or later, which the leader has not recorded for node ${this.#nodes?.join(', ') ?? 1}; finish the upgrade, or pass { unsigned: true }`;
       throw new FerrisError('FERRIS_UNSUPPORTED', message);
     }
   }

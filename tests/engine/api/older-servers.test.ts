@@ -30,7 +30,7 @@ test('an older server gets add unchecked, and prevents min', { tags: 'extended' 
   const writes = merge('add64');
   await servers.adapt(writes, async () => {});
   expect(writes).toEqual(merge('add'));
-  await expect(servers.adapt(merge('min64'), async () => {})).rejects.toThrow('remove node 2');
+  await expect(servers.adapt(merge('min64'), async () => {})).rejects.toThrow('for node 2;');
   await servers.adapt(merge('min'), async () => {});
 });
 
