@@ -76,6 +76,7 @@ export async function useJson(): Promise<() => void> {
 /** Compiles the program under each module resolution mode, with the ES2022 libraries. */
 export function expectToCompile(folder: string): void {
   const tsc = join(ROOT, 'node_modules/@typescript/native/bin/tsc');
+  const typeRoots = [join(ROOT, 'node_modules/@types')];
   for (const file of ['typed.mts', 'typed.cts', 'typed.ts'])
     writeFileSync(join(folder, file), TYPED);
   for (const [module, moduleResolution, files] of [
@@ -87,6 +88,8 @@ export function expectToCompile(folder: string): void {
       module,
       moduleResolution,
       target: 'es2022',
+      // A project for Node may omit the DOM library.
+      ...(module === 'nodenext' && { lib: ['esnext'], types: ['node'], typeRoots }),
       strict: true,
       noEmit: true,
     };

@@ -23,7 +23,7 @@ import {
 
 /** The destination of the responses, such as a worker's global scope. */
 export interface Port {
-  postMessage(responses: readonly WorkerResponse[], transfer: Transferable[]): void;
+  postMessage(responses: readonly WorkerResponse[], transfer: ArrayBufferLike[]): void;
 }
 
 /** A backend that lets a remote caller choose the ID of a snapshot. */
@@ -132,7 +132,7 @@ function joinedResponse(
 }
 
 /** Returns the buffers that were allocated for this response and can be transferred. */
-function transferables(body: unknown): Transferable[] {
+function transferables(body: unknown): ArrayBufferLike[] {
   if (Array.isArray(body)) return body.flatMap(transferables);
   if (body instanceof Uint8Array) return [body.buffer as ArrayBuffer];
   const { entries } = (body ?? {}) as { entries?: unknown };

@@ -229,14 +229,14 @@ export function fromWire({ code, message, place }: WireError): Error {
 /** A smaller buffer is copied, which is cheaper than transferring it. */
 const TRANSFER_BYTES_MIN = 1024;
 
-type Post<M> = (messages: readonly M[], transfer: Transferable[]) => void;
+type Post<M> = (messages: readonly M[], transfer: ArrayBufferLike[]) => void;
 
 /** Posts the messages of one tick together, because most of the cost of `postMessage` is fixed. */
 export class MessageBatcher<M> {
   readonly #post: Post<M>;
   readonly #onError: (message: M, error: unknown) => void;
   #messages: M[] = [];
-  #transfer: Transferable[] = [];
+  #transfer: ArrayBufferLike[] = [];
 
   /** @param onError called for a message that cannot be cloned; the others are still sent */
   constructor(post: Post<M>, onError: (message: M, error: unknown) => void) {
@@ -245,7 +245,7 @@ export class MessageBatcher<M> {
   }
 
   /** Queues a message. The caller must not modify its contents afterward. */
-  add(message: M, transfer: readonly Transferable[]): void {
+  add(message: M, transfer: readonly ArrayBufferLike[]): void {
     if (this.#messages.length === 0) soon(() => this.#send());
     this.#messages.push(message);
     for (const item of transfer) {

@@ -260,7 +260,7 @@ export class RemoteBackend implements Backend {
   #call<N extends CallName>(
     call: N,
     body: Calls[N]['request'],
-    transfer: Transferable[] = [],
+    transfer: ArrayBufferLike[] = [],
   ): Promise<Calls[N]['response']> {
     this.#sendWrites();
     this.#gets.send();

@@ -31,7 +31,7 @@ interface Pending {
 
 /** The destination of the requests, such as a `Worker`. */
 interface Server {
-  postMessage(requests: readonly Request[], transfer: Transferable[]): void;
+  postMessage(requests: readonly Request[], transfer: ArrayBufferLike[]): void;
   terminate(): void;
 }
 
@@ -91,7 +91,7 @@ export class WorkerClient {
   call<N extends CallName>(
     call: N,
     body: Calls[N]['request'],
-    transfer: Transferable[] = [],
+    transfer: ArrayBufferLike[] = [],
   ): Promise<Calls[N]['response']> {
     if (this.ended) return Promise.reject(this.#refusal ?? this.#timeout ?? closed());
     this.#watchdog?.start();
