@@ -33,7 +33,7 @@ export class OtherClient {
         const id = `click ${FIRST_CLICK + this.clicks++}`;
         this.finished = this.finished.then(() => {
           this.#requests = 0;
-          return Promise.race([this.#count(client, id), overrun]);
+          return Promise.race([this.#count(client, id), overrun.promise]);
         });
       }
       this.#network.onRequest = () => {
