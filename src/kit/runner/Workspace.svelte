@@ -235,7 +235,6 @@ function onkeydown({ key, defaultPrevented, repeat, target }: KeyboardEvent): vo
 .workspace[data-full] {
   position: fixed;
   inset: 0;
-  z-index: 100; /* for browsers without popovers */
   display: grid;
   grid-template: 'head head' auto 'pane pane' minmax(0, 1fr) 'controls status' auto / auto minmax(
       0,

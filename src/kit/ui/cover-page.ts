@@ -14,7 +14,7 @@ export function coverPage(element: HTMLElement): () => void {
   style.overflow = 'hidden';
   // A popover is in the top layer, so no ancestor can clip it or draw over it.
   element.setAttribute('popover', 'manual');
-  if (!isRaised) element.showPopover?.(); // without a top layer, it is an ordinary fixed element
+  if (!isRaised) element.showPopover();
   return () => {
     if (!isRaised) element.removeAttribute('popover');
     style.overflow = overflow;

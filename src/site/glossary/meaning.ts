@@ -8,8 +8,6 @@
 // 1. The popover stays open while hovered, and Escape closes it.
 // 2. It is inserted right after its term in the DOM, so Tab moves into it.
 // 3. On touch screens, the first tap opens the popover instead of following the link.
-//
-// In a browser without popover support, the term links to the glossary.
 
 const SHOW_AFTER_MS = 200;
 const HIDE_AFTER_MS = 250;

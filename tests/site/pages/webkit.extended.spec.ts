@@ -221,29 +221,3 @@ test('WebKit: a reader’s code runs, and errors report their line', async ({ ba
   expect(said[0]).toContain('line 2');
   expect(said[1]).toContain('The loop on line 3 is still running after 5,000,000 iterations.');
 });
-
-test('WebKit without popovers, as on iOS 16: the menu does not cover a phone’s page', async ({
-  baseURL,
-}) => {
-  const old = await WebKit.launch(['PopoverAttribute']);
-  try {
-    await old.goto(`${baseURL}contribute/look/`);
-    const covering = await old.evaluate(async () => {
-      const frame = document.createElement('iframe');
-      frame.width = '390';
-      frame.height = '800';
-      frame.src = location.href;
-      document.body.replaceChildren(frame);
-      await new Promise((resolve) => frame.addEventListener('load', resolve));
-      const page = frame.contentDocument as Document;
-      const isThere = 'popover' in HTMLElement.prototype;
-      return [
-        isThere,
-        page.elementFromPoint(195, 400)?.closest('#starlight__sidebar, main')?.localName,
-      ];
-    });
-    expect(covering).toEqual([false, 'main']);
-  } finally {
-    await old.close();
-  }
-});

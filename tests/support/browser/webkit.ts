@@ -25,8 +25,7 @@ export class WebKit {
     this.#session = session;
   }
 
-  /** Starts a browser; `without` names features of the engine that it is not to have. */
-  static async launch(without: readonly string[] = []): Promise<WebKit> {
+  static async launch(): Promise<WebKit> {
     if (!found) throw new Error(noWebKit);
     const size = ['-screen', '0', '1500x1100x24', '-nolisten', 'tcp', '-displayfd', '3'];
     const xvfb = spawn(found.display, size, { stdio: ['ignore', 'ignore', 'ignore', 'pipe'] });
@@ -35,8 +34,7 @@ export class WebKit {
     const env = { ...process.env, DISPLAY: `:${String(display).trim()}`, GDK_BACKEND: 'x11' };
     const driver = spawn(found.driver, [`--port=${port}`], { env, stdio: 'ignore' });
     const programs = [driver, xvfb];
-    const features = without.map((name) => `--features=-${name}`);
-    const options = { binary: found.browser, args: ['--automation', ...features] };
+    const options = { binary: found.browser, args: ['--automation'] };
     const asked = { capabilities: { alwaysMatch: { 'webkitgtk:browserOptions': options } } };
     try {
       const root = `http://127.0.0.1:${port}/session`;
