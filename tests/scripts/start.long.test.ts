@@ -29,10 +29,10 @@ async function expectToWorkInBrowser(clone: string, home: string): Promise<void>
   await exercise.locator('.cases').waitFor();
 
   const path = join(clone, 'engine/base/errors.ts');
-  writeFileSync(
-    path,
-    readFileSync(path, 'utf8').replace('FERRIS_LOCKED:', "FERRIS_EDITED: '', $&"),
-  );
+  const edited = readFileSync(path, 'utf8')
+    .replace('FERRIS_LOCKED:', "FERRIS_EDITED: '', $&")
+    .replace('readonly code:', "readonly edited = 'FERRIS_EDITED';\n  $&"); // for ferrisdb.js
+  writeFileSync(path, edited);
   const textOf = async (path: string) => (await fetch(home + path)).text();
   await expect.poll(() => textOf('reference/errors/')).toContain('FERRIS_EDITED');
   expect(await textOf('ferrisdb.js')).toContain('FERRIS_EDITED');
