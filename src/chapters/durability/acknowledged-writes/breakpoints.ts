@@ -14,7 +14,7 @@ const replay = (note: string) => ({
   symbol: 'recoverEntries',
   line: '= replay(',
   // The first record is from the figure's setup, and is not drawn.
-  values: [labeled('orders found in the log', 'report.records - 1')],
+  values: [labeled('orders found in the log', 'replayed.records - 1')],
   note: `Recovery restores only the orders that it finds in the log. ${note}`,
 });
 

@@ -21,7 +21,7 @@ const REPLAY = {
   symbol: 'recoverEntries',
   line: '= replay(',
   values: [
-    labeled('writes replayed', 'report.records'),
+    labeled('writes replayed', 'replayed.records'),
     numbers('tables with older writes', 'manifest.version.tables'),
   ],
 };
