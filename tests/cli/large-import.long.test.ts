@@ -11,7 +11,7 @@ test('imports a million unsorted rows with a heap smaller than the file', async 
   const rows = Array.from({ length: ROWS }, (_, index) => `${(index * STRIDE) % ROWS},${text}\n`);
   const file = fileWith('rows.csv', `id,text\n${rows.join('')}0,last\n`);
   const data = scratch();
-  const { status, stdout, stderr } = ferrisdb([data, 'import', file, '--json'], {
+  const { status, stdout, stderr } = ferrisdb([data, 'import', file, '--key=id', '--json'], {
     env: { ...process.env, NODE_OPTIONS: '--max-old-space-size=64' },
   });
   expect(status, stderr).toBe(0);
