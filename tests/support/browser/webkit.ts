@@ -64,7 +64,7 @@ export class WebKit {
     await post(`${this.#session}/window/rect`, { width, height });
   }
 
-  /** Runs a function in the page, which must stand on its own. */
+  /** Runs a function in the page. The function cannot use variables from outside it. */
   async evaluate<T, A extends readonly unknown[]>(
     run: (...given: A) => T | Promise<T>,
     ...given: A
@@ -98,13 +98,13 @@ async function post(url: string, body: object): Promise<unknown> {
   return value;
 }
 
-/** Until the driver listens. */
+/** Retries until the driver listens. `fetch` reports a refused connection as a TypeError. */
 async function withRetries<T>(work: () => Promise<T>): Promise<T> {
   for (let tries = 0; ; tries++) {
     try {
       return await work();
     } catch (error) {
-      if (!(error instanceof TypeError) || tries > 100) throw error; // fetch's own: nobody is there
+      if (!(error instanceof TypeError) || tries > 100) throw error;
       await new Promise((resolve) => setTimeout(resolve, 50));
     }
   }
