@@ -21,6 +21,8 @@ export class Motion<A extends AnyAction> {
   readonly #fromTicks: number;
   /** The step's length in virtual time, or 0 if its events play at equal intervals. */
   readonly #spanTicks: number;
+  /** The legs that were still ahead when the step began. */
+  readonly #legs: Step['legs'];
 
   constructor(pacing: Pacing<A>, run: Run<A, AnyEvent>, step: Step, cursor: number, most: Limits) {
     const { ticksPerMs } = pacing;
@@ -33,7 +35,9 @@ export class Motion<A extends AnyAction> {
     // A fault or a call takes effect at the press, so the idle time before its first event is skipped.
     this.#fromTicks = this.#ticksAt(interrupts ? from + 1 : from);
     this.#spanTicks = ticksPerMs ? this.#ticksAt(step.end) - this.#fromTicks : 0;
-    const { motionMs } = timingOf(step, step.end - from, this.#spanTicks / (ticksPerMs ?? 1));
+    this.#legs = step.legs?.filter((leg) => leg > cursor);
+    const virtualMs = this.#spanTicks / (ticksPerMs ?? 1);
+    const { motionMs } = timingOf({ ...step, legs: this.#legs }, step.end - from, virtualMs);
     const { motionMs: motionMsMax = Infinity, endMs: endMsMax = Infinity } = most;
     const fitted = { ...step, motionMs: Math.min(motionMs, motionMsMax, endMsMax) };
     const timing = timingOf(fitted, step.end - from);
@@ -44,6 +48,11 @@ export class Motion<A extends AnyAction> {
   get progress(): number {
     const { motionMs } = this.timing;
     return motionMs > 0 ? Math.min(this.elapsedMs / motionMs, 1) : 1;
+  }
+  /** Like `progress`, but also counts the legs that were complete when the step began. */
+  get stepProgress(): number {
+    const [all, ahead] = [this.step.legs?.length ?? 1, this.#legs?.length ?? 1];
+    return (all - ahead + this.progress * ahead) / all;
   }
   get isInVirtualTime(): boolean {
     return this.#spanTicks > 0;
@@ -57,6 +66,7 @@ export class Motion<A extends AnyAction> {
   dueFrom(shown: number): number {
     const { progress, nowTicks, step } = this;
     if (progress === 1) return step.end;
+    if (step.legs) return step.legs[Math.floor(this.stepProgress * step.legs.length)] ?? step.end;
     if (!this.isInVirtualTime)
       return Math.min(
         this.#from + 1 + Math.floor(progress * (step.end - this.#from - 1)),

@@ -121,27 +121,35 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
     if (!last) return [];
     const played = declared.filter(({ isDetail }) => !isDetail).slice(0, STEPS_MAX - 1);
     const drafts = [...declared.filter((draft) => draft.isDetail || played.includes(draft)), last];
-    let reached = first;
+    let [reached, playedTo] = [first, first];
     return drafts.map((draft, index) => {
       const named = Math.min(Math.max(endOfDraft(draft) ?? reached, reached), end);
+      const isDetail = draft.isDetail && draft !== last;
+      const start = isDetail ? reached : playedTo;
       reached = draft === last ? end : named;
+      if (!isDetail) playedTo = reached;
+      const legs = (draft.legs ?? []).flatMap((entry) =>
+        entry && start <= entry.index && entry.index < reached ? entry.index + 1 : [],
+      );
+      const isContinuous = legs.length > 0 || draft.isContinuous;
       return {
         action,
         index,
         count: drafts.length,
         from: draft.from && Math.min(draft.from.index, reached),
         end: reached,
+        legs: legs.length > 0 ? legs.sort((a, b) => a - b) : undefined,
         caption: captionOf(draft.caption),
         phrase: draft.phrase,
         name: draft.name,
         recap: draft.recap,
         focus: [draft.focus ?? []].flat(),
-        describesMotion: draft.until !== undefined || draft.isContinuous === true,
-        isContinuous: draft.isContinuous,
+        describesMotion: draft.until !== undefined || isContinuous === true,
+        isContinuous,
         motionMs: draft.motionMs,
         at: draft.at,
         code: draft.code,
-        isDetail: draft.isDetail && draft !== last,
+        isDetail,
       };
     });
   }

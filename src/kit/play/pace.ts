@@ -11,6 +11,8 @@ const GLANCE_MS = 500;
 const READING_MS_MIN = 2000;
 /** A step with few events shows each for this long. */
 const EVENT_MS = 350;
+/** The time in which an object travels, unless its step has too many legs for that. */
+const LEG_MS = 500;
 /** The longest motion before the sentence that describes its outcome. */
 const LEAD_IN_MS_MAX = 1800;
 /** A message needs this long to cross a drawing visibly, however short its virtual time. */
@@ -41,7 +43,8 @@ export function timingOf(step: Step, events: number, virtualMs = 0): Timing {
   const readMs = step.phrase ? READING_MS_MIN : readingMs(step.caption);
   const limitMs = step.describesMotion ? readMs - GLANCE_MS : LEAD_IN_MS_MAX;
   const flightMs = Math.max(virtualMs, step.describesMotion ? limitMs : FLIGHT_MS_MIN);
-  const naturalMs = virtualMs > 0 ? flightMs : (events - 1) * EVENT_MS;
+  const eventsMs = step.legs ? step.legs.length * LEG_MS : (events - 1) * EVENT_MS;
+  const naturalMs = virtualMs > 0 ? flightMs : eventsMs;
   const isInstant = events <= 0 && !step.isContinuous;
   const motionMs = isInstant ? 0 : (step.motionMs ?? Math.min(Math.max(naturalMs, 0), limitMs));
   const captionMs = step.describesMotion ? 0 : motionMs;

@@ -212,6 +212,17 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     const before = this.stateAt(this.#narration.startOf(step));
     return { step, before, after: this.stateAt(step.end), progress };
   }
+  /** Defined while objects travel to their places in `state`: in a leg, or after a single event. */
+  get leg(): Pick<Between<S>, 'before' | 'progress'> | undefined {
+    if (this.#narrated === 'event' && this.#t < 1)
+      return { before: this.#previous, progress: this.#t };
+    const { step, progress = 0 } = this.#partway ?? {};
+    const position = progress * (step?.legs?.length ?? 0);
+    const nth = Math.floor(position);
+    if (step?.legs?.[nth] !== this.#cursor) return undefined;
+    const first = step.legs[nth - 1] ?? step.from ?? this.#narration.startOf(step);
+    return { before: this.stateAt(first), progress: position - nth };
+  }
   /** Returns the state at any cursor position, for drawings that show several states. */
   stateAt(cursor: number): S {
     const recent = this.#recentStates;
@@ -651,9 +662,9 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     motion.elapsedMs += elapsedMs;
     const { step, timing, progress } = motion;
     const isBrief = this.#brief?.steps.has(step);
-    const isPartway = step.isContinuous && progress < 1 && !this.#followsDetail;
+    const isPartway = step.isContinuous && progress < 1 && (step.legs || !this.#followsDetail);
     this.#clockTicks = motion.nowTicks;
-    this.#partway = isPartway ? { step, progress } : undefined;
+    this.#partway = isPartway ? { step, progress: motion.stepProgress } : undefined;
     this.moveTo(motion.dueFrom(this.#cursor), !motion.isInVirtualTime);
     if (motion.elapsedMs >= timing.captionMs && (this.#narrated !== step || !isBrief)) {
       this.narrate(step);

@@ -113,6 +113,11 @@ export interface StepDraft {
    * the step. Its sentence appears first, and must be true throughout.
    */
   readonly isContinuous?: boolean | undefined;
+  /**
+   * The events after which an object travels. They make the step continuous, and divide its motion
+   * equally: a leg jumps to its event, and `player.leg` then advances. Those of other steps are ignored.
+   */
+  readonly legs?: readonly (Recorded<unknown> | undefined)[] | undefined;
   /** Set for a step that only Step and Back visit. It does not count toward STEPS_MAX. */
   readonly isDetail?: boolean | undefined;
   /** Set for a step that changes no picture. It is omitted unless its action ends the run. */
@@ -145,6 +150,8 @@ export interface Step
   readonly from?: number | undefined;
   /** The cursor position after the step. */
   readonly end: number;
+  /** The cursor position during each leg, if the step has any. */
+  readonly legs?: readonly number[] | undefined;
   readonly caption: Caption;
   readonly focus: readonly string[];
   /** Whether the sentence appears before the events play, instead of after. */
