@@ -2,9 +2,14 @@
 //
 //     <page>#f=<figure>.<base64url of JSON>       JSON: [1, version, seed, actions, cursor]
 //
-// If the cursor alone would select another step than the shared one, `.<action>.<step>` follows.
-// Actions count from 1, because 0 is the creation of the world, and steps count from 0. It is only
-// a hint, which the player ignores unless that step is at the cursor.
+// A position inside a step adds up to three suffixes, in this order:
+//
+//     .<action>.<step>   if the cursor alone would select another step
+//     .p<thousandths>    the progress of a continuous step
+//     .t<ticks>          the virtual time since the last event
+//
+// Actions count from 1, because 0 is the creation of the world, and steps count from 0. The player
+// writes the suffixes (player.svelte.ts), and ignores a step that is not at the cursor.
 //
 // Links are untrusted. Sizes are checked before parsing, and every action goes through the
 // scenario's `parse`. An invalid link yields a `Refusal` with a message, never an exception.
@@ -13,15 +18,20 @@ import { LINK_ACTIONS_MAX, LINK_CHARACTERS_MAX, LINK_FORMAT, shareLink, text } f
 import { EVENTS_MAX, type History } from './history.ts';
 import type { AnyAction, AnyEvent, Cut, Scenario } from './scenario.ts';
 
-export interface Shared<A extends AnyAction> {
+export interface FinePosition {
+  readonly step?: { readonly action: number; readonly index: number } | undefined;
+  readonly progress?: number | undefined;
+  readonly ticks?: number | undefined;
+}
+
+export interface Shared<A extends AnyAction> extends FinePosition {
   readonly history: History<A>;
   /** Number of events applied. May be past the end of the run. */
   readonly cursor: number;
-  readonly step?: { readonly action: number; readonly index: number };
 }
 
-const HINT = /\.(\d{1,5})\.(\d{1,5})$/;
-const HINT_LENGTH_MAX = 12;
+const SUFFIXES = /(?:\.(\d{1,5})\.(\d{1,5}))?(?:\.p(\d{1,3}))?(?:\.t(\d{1,15}))?$/;
+const SUFFIXES_LENGTH_MAX = 34;
 
 export type RefusalKind = 'malformed' | 'too large' | 'other version' | 'unknown action';
 
@@ -48,8 +58,9 @@ export function decodeLink<W, A extends AnyAction, S, E extends AnyEvent>(
   fragment: string,
   scenario: Scenario<W, A, S, E>,
 ): Opened<A> {
-  const [hint = '', hintedAction, hintedStep] = HINT.exec(fragment.slice(-HINT_LENGTH_MAX)) ?? [];
-  const end = fragment.length - hint.length;
+  const [suffixes = '', actionNumber, stepIndex, thousandths, ticks] =
+    SUFFIXES.exec(fragment.slice(-SUFFIXES_LENGTH_MAX)) ?? [];
+  const end = fragment.length - suffixes.length;
   if (end > LINK_CHARACTERS_MAX + 3) return refuse('too large');
   const parsed = parseJson(fragment.slice(fragment.indexOf('.') + 1, end));
   if (!Array.isArray(parsed) || parsed.length !== 5) return refuse('malformed');
@@ -68,9 +79,13 @@ export function decodeLink<W, A extends AnyAction, S, E extends AnyEvent>(
     trusted.push(known);
   }
   const history = { version: scenario.version, scenario: scenario.id, seed, actions: trusted };
-  const step = { action: Number(hintedAction) - 1, index: Number(hintedStep) };
-  const isHinted = step.action < trusted.length;
-  return { ok: true, shared: { history, cursor, ...(isHinted && { step }) } };
+  const step = { action: Number(actionNumber) - 1, index: Number(stepIndex) };
+  const position = {
+    ...(step.action < trusted.length && { step }),
+    ...(thousandths && { progress: Number(thousandths) / 1000 }),
+    ...(ticks && { ticks: Number(ticks) }),
+  };
+  return { ok: true, shared: { history, cursor, ...position } };
 }
 
 const MESSAGES: Record<RefusalKind, string> = {

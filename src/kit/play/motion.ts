@@ -24,7 +24,15 @@ export class Motion<A extends AnyAction> {
   /** The legs that were still ahead when the step began. */
   readonly #legs: Step['legs'];
 
-  constructor(pacing: Pacing<A>, run: Run<A, AnyEvent>, step: Step, cursor: number, most: Limits) {
+  /** @param pausedTicks the virtual time on display, if it is later than the event at `cursor` */
+  constructor(
+    pacing: Pacing<A>,
+    run: Run<A, AnyEvent>,
+    step: Step,
+    cursor: number,
+    most: Limits,
+    pausedTicks = 0,
+  ) {
     const { ticksPerMs } = pacing;
     const from = Math.max(cursor, step.from ?? 0);
     const isAtStart = run.spans[step.action]?.first === cursor && cursor < step.end;
@@ -33,7 +41,8 @@ export class Motion<A extends AnyAction> {
     this.#entries = run.entries;
     this.#from = from;
     // A fault or a call takes effect at the press, so the idle time before its first event is skipped.
-    this.#fromTicks = this.#ticksAt(interrupts ? from + 1 : from);
+    const firstTicks = this.#ticksAt(interrupts ? from + 1 : from);
+    this.#fromTicks = Math.max(firstTicks, Math.min(pausedTicks, this.#ticksAt(step.end)));
     this.#spanTicks = ticksPerMs ? this.#ticksAt(step.end) - this.#fromTicks : 0;
     this.#legs = step.legs?.filter((leg) => leg > cursor);
     const virtualMs = this.#spanTicks / (ticksPerMs ?? 1);

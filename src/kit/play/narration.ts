@@ -48,6 +48,12 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
     return this.stepsOf(this.#actionAt(cursor)).findLast(({ end }) => end === cursor);
   }
 
+  /** Returns the step that has played some of its events at `cursor`, unless a step ends there. */
+  around(cursor: number): Step | undefined {
+    const step = this.endingAt(cursor) ? undefined : this.after(cursor);
+    return step && this.startOf(step) < cursor ? step : undefined;
+  }
+
   /** Returns the first step of this action or, if it has none, of a later one. */
   firstFrom(action: number): Step | undefined {
     for (let next = action; next < this.#run.spans.length; next++) {

@@ -244,13 +244,17 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPl
     this.pause();
     this.#showBranch(rootBranch(history, name), cursor);
   }
-  /** Returns the URL fragment for this history, cursor and step. @throws if no link can replay it */
+  /** Returns the URL fragment for this history and position. @throws if no link can replay it */
   share(figure: string): string {
     if (this.edited) throw new Error('A link cannot carry an edit. Restore the original to share.');
     // Synchronous, because Safari denies clipboard access if a fetch follows the click.
-    const { cursor, step } = this;
-    const link = shareLink(figure, { ...currentBranch(this.#branches).history, cursor });
-    return step && this.needsHint ? `${link}.${step.action + 1}.${step.index}` : link;
+    const { step, progress, ticks = 0 } = this.finePosition;
+    return [
+      shareLink(figure, { ...currentBranch(this.#branches).history, cursor: this.cursor }),
+      step ? `.${step.action + 1}.${step.index}` : '',
+      progress === undefined ? '' : `.p${Math.min(Math.round(progress * 1000), 999)}`,
+      ticks >= 1 ? `.t${Math.floor(ticks)}` : '',
+    ].join('');
   }
   /** Opens a share link. An invalid link sets `refusal` and changes nothing else. */
   async open(fragment: string): Promise<void> {
@@ -259,10 +263,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPl
     this.#refusal = opened.ok ? undefined : opened.refusal;
     if (!opened.ok) return;
     this.useOriginal();
-    const { history, cursor, step } = opened.shared;
+    const { history, cursor } = opened.shared;
     await this.afterPreload(history.actions, () => {
       this.visit(history, cursor);
-      if (!this.narrateIfAt(step && this.stepsOf(step.action)[step.index])) this.narrateMotion();
+      this.refine(opened.shared);
     });
   }
   /** Switches to the branch with this history, or replaces all branches if there is none. */

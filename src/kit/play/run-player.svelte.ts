@@ -5,13 +5,14 @@
 //
 // `cursor` counts events: at 0 nothing has happened, and at n the n-th event is current. All other
 // state is derived, so a seek is one assignment. The caption is that of a step during playback and
-// at the end of a step. Anywhere else, it is that of the current event. While playback runs, a step's
-// phrase covers its sentence.
+// at the end of a step. Anywhere else, it is that of the current event. A step's phrase covers both
+// while playback runs, and while the player rests inside that step.
 
 import { Fold, type Recorded } from '../engine.ts';
 import { markOf } from '../events/marks.ts';
 import { type Caption, captionOf, captionText } from './caption.ts';
 import { type ActionSpan, type History, isScript, type Run, run, scriptOf } from './history.ts';
+import type { FinePosition } from './link.ts';
 import { type Moment, poseOf } from './moment.ts';
 import { type Limits, Motion } from './motion.ts';
 import { Narration } from './narration.ts';
@@ -122,10 +123,21 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     const step = this.playing ? this.#motion?.step : undefined;
     return step?.phrase && !this.#brief?.steps.has(step) ? captionOf(step.phrase) : undefined;
   });
+  /** The step that has begun but not ended, while nothing moves. */
+  readonly #restingIn = $derived.by(() => {
+    if (this.isMoving || this.#isAtPrompt || this.#narrated === 'event') return undefined;
+    if (!this.#step) return this.#narration.around(this.#cursor);
+    return this.#step === this.nextStep || this.#isBetweenEvents ? this.nextStep : undefined;
+  });
+  readonly #restingPhrase = $derived.by(() => {
+    const phrase = this.#restingIn && this.#narration.playedFrom(this.#restingIn).phrase;
+    return phrase ? captionOf(phrase) : undefined;
+  });
   readonly #caption = $derived.by(
     () =>
       this.#phrase ??
       this.#remark?.caption ??
+      this.#restingPhrase ??
       (this.#isPrompting ? this.#prompt : this.#step?.caption) ??
       this.captionAt(this.#isBeforeActions ? 0 : this.#cursor),
   );
@@ -260,7 +272,8 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   /** The step that is playing, or that the cursor has reached or is inside. */
   get currentStep(): Step | undefined {
     const isOutside = this.#isAtPrompt || this.#cursor <= this.start;
-    const step = this.#motion?.step ?? (this.#isAtPrompt ? undefined : this.#step);
+    const inside = this.#motion?.step ?? this.#restingIn;
+    const step = inside ?? (this.#isAtPrompt ? undefined : this.#step);
     return step ?? (isOutside ? undefined : this.nextStep);
   }
   /** The step, or the detail, with which the latest playback of this run began. */
@@ -270,8 +283,14 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   /** The step at which Back stops, unless the start comes first. */
   get previousStep(): Step | undefined {
     const position = this.#position;
-    const isPast = typeof position === 'object' && this.#cursor > position.end;
-    const step = isPast ? position : this.#narration.before(position);
+    const isStep = typeof position === 'object';
+    const isInside = this.nextStep === position;
+    const isPast = isStep && !isInside && (this.#cursor > position.end || this.#isBetweenEvents);
+    let step = isPast ? position : this.#narration.before(position);
+    // Playback passes over details, so those of an unfinished step may still lie ahead.
+    if (isStep && isInside && !position.isDetail)
+      while (step?.isDetail && (this.#isPartway || step.end > this.#cursor))
+        step = this.#narration.before(step);
     return step && step.end >= this.start ? step : undefined;
   }
   /** True if the run passes through the position at which the figure opens. */
@@ -316,7 +335,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   }
   /** Virtual time of the current event, or slightly later during playback. */
   get nowTicks(): number {
-    return Math.max(this.#clockTicks, this.entry?.timeTicks ?? 0);
+    return Math.max(this.#clockTicks, this.#eventTicks);
   }
   get posterCursor(): number {
     const { poster } = this.scenario;
@@ -383,11 +402,6 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     if (step) this.showStep(step);
     else this.seek(this.start, true);
   }
-  /** Reports whether a step ends at this position, or the run opens, starts or ends there. */
-  isStop(cursor: number): boolean {
-    if (cursor <= this.start || cursor >= this.length) return true;
-    return (cursor === this.openedAt && this.hasPrompt) || !!this.#narration.endingAt(cursor);
-  }
   /** Moves by single events, and shows the event's own caption. */
   moveByEvents(count: number): void {
     this.seek(Math.max(this.#cursor + count, this.start), true);
@@ -407,11 +421,12 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   }
   override pause(): void {
     const driver = this.#driver;
+    const isOutdated = this.#motion && this.#cursor > (this.#step?.end ?? Infinity);
     super.pause();
-    if (this.#motion && !this.#partway) this.#clockTicks = 0;
     this.#stepsLeft = Infinity;
     this.#motion = this.#driver = this.#brief = undefined;
-    if (this.#remark?.isPassing) this.narrate(this.#remark.step ?? 'cursor');
+    if (isOutdated) this.narrate('cursor');
+    else if (this.#remark?.isPassing) this.narrate(this.#remark.step ?? 'cursor');
     driver?.stop();
   }
 
@@ -482,34 +497,35 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     this.#remark = undefined;
   }
 
-  /** Reports whether the caption is that of a step which the cursor alone does not select. */
-  protected get needsHint(): boolean {
+  /** The parts of the position that the cursor alone does not determine. */
+  protected get finePosition(): FinePosition {
     const { step, cursor } = this;
     const isPrompt = cursor === this.openedAt && isScript(this.scenario, this.#run.history);
-    return !!step && cursor <= step.end && (isPrompt || step !== this.#narration.endingAt(cursor));
+    const isNamed = isPrompt || this.#isPartway || step !== this.#narration.endingAt(cursor);
+    return {
+      step: step && cursor <= step.end && isNamed ? step : undefined,
+      progress: this.#partway?.progress,
+      ticks: this.nowTicks - this.#eventTicks,
+    };
   }
 
-  /** Shows the sentence of a step if the cursor is inside it or at its end, and reports whether it is. */
-  protected narrateIfAt(step: Step | undefined): boolean {
+  /** Applies those parts of a link's position that agree with the cursor. */
+  protected refine({ step: named, progress, ticks = 0 }: FinePosition): void {
+    const step = named && this.stepsOf(named.action)[named.index];
     const first = step ? this.#narration.startOf(step) : Infinity;
-    if (!step || this.#cursor < first || this.#cursor > step.end) return false;
-    const progress = (this.#cursor - first) / (step.end - first);
+    const nextTicks = this.entries[this.#cursor]?.timeTicks ?? Infinity;
+    this.#clockTicks = Math.min(this.#eventTicks + ticks, nextTicks);
+    if (!step || this.#cursor < first || this.#cursor > step.end) return;
+    progress ??= (this.#cursor - first) / (step.end - first);
     this.narrate(step);
     if (step.isContinuous && progress < 1) this.#partway = { step, progress };
-    return true;
   }
 
-  /** Partway through a step that describes motion, shows its sentence, as paused playback does. */
-  protected narrateMotion(): void {
-    const step = this.#step || this.#isAtPrompt ? undefined : this.nextStep;
-    const first = step?.from ?? this.#run.spans[step?.action ?? -1]?.first ?? 0;
-    if (step?.describesMotion && first < this.#cursor) this.narrateIfAt(step);
-  }
-
-  /** Several steps can end at one position, so a moment names its own. */
-  protected endOf({ steps }: Moment): Subject {
+  /** Several steps can end at one position, so a moment names its own. Inside one, it means the event. */
+  protected endOf({ steps, cursor }: Moment): Subject {
     const last = steps.at(-1);
-    return (last && this.stepsOf(last.action)[last.index]) ?? 'cursor';
+    const isEvent = cursor !== this.openedAt && this.#narration.around(cursor);
+    return (last && this.stepsOf(last.action)[last.index]) ?? (isEvent ? 'event' : 'cursor');
   }
 
   /** Plays `count` steps, starting with one step of an action. */
@@ -582,6 +598,14 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     return this.#folded.fold;
   }
 
+  get #eventTicks(): number {
+    return this.entry?.timeTicks ?? 0;
+  }
+
+  get #isBetweenEvents(): boolean {
+    return this.#clockTicks > this.#eventTicks;
+  }
+
   get #position(): Step | number {
     return this.#step ?? this.#cursor;
   }
@@ -635,8 +659,9 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   #begin(step: Step, limits: Limits, held = this.#caption): void {
     const resumed = this.#partway?.step === step ? this.#partway.progress : 0;
     const from = resumed > 0 ? this.#narration.startOf(step) : this.#cursor;
+    const ticks = resumed > 0 ? 0 : this.#clockTicks;
     const most = this.isStill ? { ...limits, motionMs: 0 } : limits;
-    const motion = new Motion(this.scenario, this.#run, step, from, most);
+    const motion = new Motion(this.scenario, this.#run, step, from, most, ticks);
     motion.elapsedMs = resumed * motion.timing.motionMs;
     if (typeof this.#narrated !== 'object') this.#remark = { caption: held, isPassing: true };
     else if (this.#phrase) this.#remark = { caption: held, step: this.#narrated, isPassing: true };

@@ -8,6 +8,7 @@ import { shareLink, type WorldEvent } from '../../../kit/engine.ts';
 import { captionOf } from '../../../kit/play/caption.ts';
 import { fullCaption } from '../../../kit/play/full.ts';
 import { EVENTS_MAX } from '../../../kit/play/history.ts';
+import type { FinePosition } from '../../../kit/play/link.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import type { Step } from '../../../kit/play/steps.ts';
 import { grouped } from '../../../kit/ui/format.ts';
@@ -72,13 +73,13 @@ export class ElectionPlayer extends Player<ClusterWorld, ClusterAction, ClusterS
   }
 
   /** A link from the clock ends with the time that had passed since the last event. */
-  protected override narrateMotion(): void {
+  protected override refine(position: FinePosition): void {
     const { run, cursor, length, nowTicks } = this;
     const ticks = run.spans.at(-1)?.first === length && idleTicksOf(run.history.actions.at(-1));
     if (ticks && cursor === length) {
       this.glide(cursor, nowTicks + ticks);
       this.#clock.remarkOn(undefined);
-    } else super.narrateMotion();
+    } else super.refine(position);
   }
   protected override tick(elapsedMs: number): boolean {
     const isMoving = super.tick(elapsedMs);
@@ -117,7 +118,8 @@ export class ElectionPlayer extends Player<ClusterWorld, ClusterAction, ClusterS
   #runOn(): void {
     const first = this.taken > 0 && this.currentStep?.index === 0 ? this.currentStep : undefined;
     const isCause = first?.at && this.entries[first.end - 1]?.timeTicks === this.nowTicks;
-    if (!isCause) this.pause(); // otherwise the clock would skip the start of a step with `from`
+    // Otherwise the clock would skip the start of a step with `from`.
+    if (!isCause && this.isMoving) this.seek(this.cursor);
     this.#clock.start({ ticksPerMs: ticksPerMsIn, end: Infinity, describesState: true });
     this.#clock.remarkOn(isCause ? first : undefined);
   }
