@@ -2,6 +2,7 @@
 // banner of src/site/SymptomBanner.astro). The URL's fragment names the figure, or else it is the first.
 // It stays where it is in the document, so it hydrates and behaves as it does in its chapter.
 
+import { controlFromAnywhere, WIDTH_PX } from '../ui/presenting.ts';
 import { figureAfter, figureOfLink, replacementNotice } from './link-figure.ts';
 
 export function showAlone(): void {
@@ -31,26 +32,42 @@ export function showAlone(): void {
   addEventListener('hashchange', () => linkedFigure() !== figure && location.reload());
   page.dataset.alone = 'ready';
   figure.dispatchEvent(new Event('pointerover', { bubbles: true })); // starts a `client:use` island
-  if (window !== parent) keepInFrame(figure);
+  if (banner) return;
+  fillWindow(figure);
+  addEventListener('keydown', (event) =>
+    controlFromAnywhere(figure.querySelector('.figure') ?? figure, event),
+  );
 }
 
 /** Below this, the labels of a drawing are too small to read, so the frame scrolls instead. */
-const ZOOM_MIN = 0.75;
+const SCALE_MIN = 0.75;
+const SCALE_STEP = 0.98;
 
-/** Shrinks an embed whose frame is too short, because its author chose the height. */
-function keepInFrame(figure: HTMLElement): void {
-  const shrink = () => {
-    const overflows = () => document.body.getBoundingClientRect().height > innerHeight + 1;
-    if ('fullScreen' in figure.dataset) return;
-    let zoom = 1;
-    figure.style.zoom = '';
-    while (overflows() && zoom > ZOOM_MIN) figure.style.zoom = String((zoom -= 0.025));
+/** Scales an embed to its frame, whose size its author chose, or to its window. */
+function fillWindow(figure: HTMLElement): void {
+  const { body } = document;
+  const rescale = () => {
+    if (document.querySelector('[data-full-screen]')) return;
+    const leastScale = window === parent ? 1 : SCALE_MIN;
+    for (
+      let scale = Math.max(innerWidth / WIDTH_PX, 1);
+      ;
+      scale = Math.max(scale * SCALE_STEP, leastScale)
+    ) {
+      body.style.setProperty('--scale', String(scale));
+      const sparePx = innerHeight - body.offsetHeight * scale;
+      body.style.setProperty('--spare', `${Math.max(sparePx, 0)}px`);
+      if (sparePx >= -1 || scale === leastScale) break;
+    }
   };
-  shrink();
-  addEventListener('resize', shrink);
+  rescale();
+  addEventListener('resize', rescale);
   // Fonts and the linked run can both change the height.
-  void document.fonts.ready.then(shrink);
-  new MutationObserver(shrink).observe(figure, { attributeFilter: ['data-state'] });
+  void document.fonts.ready.then(rescale);
+  new MutationObserver(rescale).observe(figure, {
+    attributeFilter: ['data-state', 'data-full-screen'],
+    subtree: true,
+  });
 }
 
 /** A lab creates the figure for a link on demand, and lists the IDs that it accepts in `data-opens`. */

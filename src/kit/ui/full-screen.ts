@@ -1,12 +1,8 @@
 // Enlarges a figure to fill the screen. The figure stays where it is in the document and is only
 // promoted to the browser's top layer, so it keeps its run, its inputs and any imported file.
 
-import { controlByKey } from '../play/keys.ts';
-import type { Playback, Stepper } from '../play/playback.svelte.ts';
 import { coverPage } from './cover-page.ts';
-
-/** The width at which figures use their widest layout. */
-const WIDTH_PX = 960;
+import { controlFromAnywhere, WIDTH_PX } from './presenting.ts';
 
 export async function showFullScreen(figure: HTMLElement): Promise<void> {
   const opener = document.activeElement as HTMLElement | null;
@@ -62,21 +58,8 @@ export async function showFullScreen(figure: HTMLElement): Promise<void> {
   addEventListener('fullscreenchange', () => document.fullscreenElement || exit(), { signal });
 }
 
-/** A presentation remote sends Page Up and Page Down, or arrows, whichever element has the focus. */
-function controlFromAnywhere(figure: HTMLElement, event: KeyboardEvent): void {
-  const player: Playback | undefined = Reflect.get(figure, 'ferrisFigure');
-  const stepper: Stepper = Reflect.get(figure, 'ferrisStory') ?? player;
-  if (player) controlByKey(player, stepper, event);
-  const isTaken = event.defaultPrevented || (event.target as Element).matches('textarea, select');
-  if (!player || isTaken || event.ctrlKey || !event.key.startsWith('Page')) return;
-  event.preventDefault();
-  if (event.key === 'PageUp') stepper.back();
-  else stepper.forward();
-}
-
 /** Uses a transform, because WebKit's `zoom` does not scale lengths in rem. */
 function fitToWindow(figure: HTMLElement): void {
-  figure.style.zoom = ''; // an embed may have been shrunk
   figure.style.removeProperty('--screen-scale');
   const toolsPx = Number.parseFloat(getComputedStyle(figure).paddingRight);
   const scale = Math.min(

@@ -119,6 +119,21 @@ for (const path of ['sql/locks/', 'lab/database/'])
     }
   });
 
+test('an embed fills a projector, and obeys a remote', async ({ page }) => {
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await page.goto('distribution/election/?embed');
+  const figure = page.locator('.figure:visible');
+  await expect(figure).toHaveAttribute('data-state', 'ready');
+  await expect(figure).toBeInViewport({ ratio: 0.99 });
+  const { width, height } = (await figure.boundingBox())!;
+  expect(Math.max(width / 1920, height / 1080)).toBeGreaterThan(0.9);
+  const before = await moment(figure);
+  await page.keyboard.press('PageDown');
+  await expect.poll(() => moment(figure)).not.toEqual(before);
+  await page.keyboard.press('PageUp');
+  await expect.poll(async () => (await moment(figure)).cursor).toBe(before.cursor);
+});
+
 test('Save image downloads a PNG file of the figure', async ({ page, baseURL }) => {
   const figure = await shareMidway(page);
   const footer = await page.evaluateHandle(() => {
