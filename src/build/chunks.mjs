@@ -54,7 +54,7 @@ const groups = [
     'player',
     'engine/(console/share-link|trace/fold|trace/recorder).ts',
     'src/kit/events/[a-z-]+.ts',
-    'src/kit/ui/((Actions|Caption|Figure|Frame|Icon|Scrubber|SheetControls|Transport).svelte|(scrubber-marks|slider-scale|steady.svelte|suggested-button).ts)',
+    'src/kit/ui/((Actions|Caption|Figure|Frame|Icon|Scrubber|SheetControls|Transport).svelte|(scrubber-marks|slider-scale|slider-layout|slider.svelte|steady.svelte|suggested-button).ts)',
     'src/kit/page/follow-address.ts',
     'src/kit/play/(action-schema|branches|history|keys|moment|motion|narration|pace|press|repeats).ts',
     'src/kit/play/((playback|run-player|player|story).svelte|scenario|sentence|state-hash|steps).ts',

@@ -12,7 +12,7 @@ import type { AnyPlayer } from '../play/player.svelte.ts';
 import type { FigureElement } from '../ui/figure-view.ts';
 import { markOnly, planOf } from './marks.ts';
 import { point } from './parts.ts';
-import { currentReading, isPremise, type Reading } from './reading.ts';
+import { currentReading, premiseOf, type Reading } from './reading.ts';
 
 /** A paragraph that passes the reading line faster than this is skipped. */
 const SETTLE_MS = 120;
@@ -75,7 +75,7 @@ async function show({ figure, cue }: Target, isCurrent: () => boolean): Promise<
     const plan = planOf(cue);
     await (await startedPlayer<AnyPlayer>(figure)).prepare(plan.history);
     if (!isCurrent()) return;
-    void figure.ferrisView?.show({ ...plan, isPremise: () => isPremise(cue) }, false);
+    void figure.ferrisView?.show({ ...plan, ...premiseOf(cue) }, false);
     fadeIn(figure);
   } else if (figure?.ferrisFigure?.isCued && !figure.closest('.figure-slot:has(.exercise)')) {
     figure.ferrisView?.leave();

@@ -12,7 +12,7 @@ import { follow, restorePointing, yieldToCue, yieldToReader } from './follow.ts'
 import { figureNamed, fillMargin, hasMargin, holdInMargin } from './margin.ts';
 import { isSameCue, markSteps, planOf } from './marks.ts';
 import { partsIn, point, scrollWithinFigure } from './parts.ts';
-import { all, content, isPremise } from './reading.ts';
+import { all, content, premiseOf } from './reading.ts';
 import { dropStaleEntry, openSheet } from './sheet.ts';
 
 /** The last element that called a figure. An earlier call that is still waiting gives way to it. */
@@ -58,7 +58,7 @@ async function press(cue: HTMLElement, from = cue): Promise<void> {
   const figure = figureNamed(plan.figure) as FigureElement;
   if (!(await call(figure, from, cue))) return;
   const isDrawn = plan.isName && from === cue && partsIn(figure, plan.part).length > 0;
-  if (!isDrawn) await figure.ferrisView?.show({ ...plan, isPremise: () => isPremise(cue) }, true);
+  if (!isDrawn) await figure.ferrisView?.show({ ...plan, ...premiseOf(cue) }, true);
   point(figure, plan.part);
 }
 

@@ -8,6 +8,8 @@
 // 5. An exercise is not delayed by rules 2 and 3, because its text is about its own figure.
 // 6. While a linked heading is at the top of the window, the reader is at its first mention.
 
+import type { Moment } from '../play/moment.ts';
+
 /** The reading line, as a fraction of the window's height. */
 const READING_LINE = 0.45;
 /** The first mention of a section takes effect at most this many windows ahead. */
@@ -48,13 +50,23 @@ export function figureIdOf(mention: HTMLElement | undefined): string | undefined
   );
 }
 
-/** Reports whether a cue is the last picture above a prediction that is still unanswered. */
-export function isPremise(cue: HTMLElement): boolean {
+/** Returns the choices of the unanswered prediction above which a cue is the last picture, if any. */
+function choicesAfter(cue: HTMLElement): HTMLElement | undefined {
   const block = cue.closest('p, li, table') ?? cue;
   const isLater = (stop: Element) =>
     block.compareDocumentPosition(stop) === Node.DOCUMENT_POSITION_FOLLOWING;
   const next = all(`h2, ${UNANSWERED}, .cue[data-main="follows"]`).find(isLater);
-  return next?.matches('.predict-choices') ?? false;
+  return next?.matches('.predict-choices') ? next : undefined;
+}
+
+/** A sheet and full screen cover the page, and make it inert. */
+function isOnScreen(choices: HTMLElement | undefined): boolean {
+  const box = choices?.closest('[inert]') ? undefined : choices?.getBoundingClientRect();
+  return !!box && box.top < innerHeight && box.top > headerPx();
+}
+
+export function premiseOf(cue: HTMLElement): Pick<Moment, 'isPremise' | 'isAsked'> {
+  return { isPremise: () => !!choicesAfter(cue), isAsked: () => isOnScreen(choicesAfter(cue)) };
 }
 
 /** Implements rule 6. The reading line can be beyond the end of a short section. */

@@ -13,6 +13,8 @@ export interface Moment<A extends AnyAction = AnyAction> {
   readonly tab?: string | undefined;
   /** Reports whether a prediction that the reader has not answered asks what happens next. */
   readonly isPremise?: () => boolean;
+  /** Reports whether the reader can also see and answer that prediction. */
+  readonly isAsked?: () => boolean;
 }
 
 export interface Pose extends Moment {

@@ -55,6 +55,7 @@ export class Story {
   /** The presses of the latest telling. */
   #told: readonly Press[] = $state.raw([]);
   #open: OpenPress | undefined;
+  #restored: object | undefined;
   /** Returns the button that submits what the reader has typed since the last press. */
   #submission: (() => Pressable | undefined) | undefined = $state.raw();
 
@@ -82,8 +83,16 @@ export class Story {
   }
   get canGoBack(): boolean {
     const { cursor, start, step, hasPrompt } = this.#player;
-    if (cursor > start || (start === 0 && step) || (hasPrompt && this.#isPastPrompt)) return true;
+    if (cursor > start || (start === 0 && step) || (hasPrompt && this.isPastPrompt)) return true;
     return this.#presses?.some(({ continues }) => !continues) ?? false;
+  }
+  get isPastPrompt(): boolean {
+    const { step, cursor, openedAt } = this.#player;
+    return cursor > openedAt || (!!step && this.#followsPrompt(step));
+  }
+  /** True if Back has restored the run on display, which a press had replaced. */
+  get isRestored(): boolean {
+    return this.#restored === this.#player.run;
   }
   /** A suggested press may produce the script's own history. */
   get hasActed(): boolean {
@@ -133,7 +142,7 @@ export class Story {
     const press = this.#pressLeftFor(previous);
     this.#submission = this.#open = undefined;
     if (press) this.#undo(press);
-    else if (hasPrompt && this.#isPastPrompt && !(previous && this.#followsPrompt(previous)))
+    else if (hasPrompt && this.isPastPrompt && !(previous && this.#followsPrompt(previous)))
       player.seek(player.openedAt, true);
     else player.back();
   }
@@ -215,7 +224,10 @@ export class Story {
   /** Returns to the position before a press. A run that it continued remains on the slider. */
   #undo({ origin: { place, step, isPrompt }, continues }: Press): void {
     if (continues) this.#player.seek(place.cursor, true);
-    else this.#player.restore(place);
+    else {
+      this.#player.restore(place);
+      this.#restored = this.#player.run;
+    }
     if (!isPrompt && step?.end === place.cursor) this.#player.showStep(step);
   }
 
@@ -224,10 +236,10 @@ export class Story {
     return this.#player.stepsOf(action)[index];
   }
 
-  /** True if Step would pass the end of a cue that is the premise of an unanswered prediction. */
+  /** True if Step would pass the end of a cue that is the premise of a prediction on the screen. */
   get #wouldAnswer(): boolean {
     const { premise, nextStep } = this.#player;
-    if (!premise) return false;
+    if (!premise?.isAsked?.()) return false;
     const last = premise.steps.at(-1);
     return !nextStep || (last ? precedes(last, nextStep) : nextStep.end > premise.cursor);
   }
@@ -235,13 +247,8 @@ export class Story {
   /** True if the next stop of Step is the prompt. */
   get #isBeforePrompt(): boolean {
     const { hasPrompt, isAtPrompt, nextStep } = this.#player;
-    if (!hasPrompt || isAtPrompt || this.#isPastPrompt) return false;
+    if (!hasPrompt || isAtPrompt || this.isPastPrompt) return false;
     return !nextStep || this.#followsPrompt(nextStep);
-  }
-
-  get #isPastPrompt(): boolean {
-    const { step, cursor, openedAt } = this.#player;
-    return cursor > openedAt || (!!step && this.#followsPrompt(step));
   }
 
   /** The first step of an action may have no events, and then ends where the figure opens. */

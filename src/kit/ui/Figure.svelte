@@ -39,7 +39,7 @@ import type { Scenario } from '../play/scenario.ts';
 import { Story } from '../play/story.svelte.ts';
 import Prose from './Prose.svelte';
 import SheetControls from './SheetControls.svelte';
-import { actionOnSlider, eventScale, StepScale } from './slider-scale.ts';
+import { Slider } from './slider.svelte.ts';
 import { submitButton, suggestedButton } from './suggested-button.ts';
 import type { TransportParts } from './Transport.svelte';
 
@@ -186,22 +186,25 @@ $effect(() => {
 const { isAtEnd, isAtPrompt } = $derived(player);
 const beginsPress = $derived(story.awaitsPress && hasSuggestion);
 const replays = $derived(isAtEnd && !player.isEndless && !(beginsPress && isAtPrompt));
-const offersReset = $derived(
-  hasStory && !player.isFollowing && !player.hasRunAside && story.hasActed,
-);
+const isUntouched = $derived(isAtPrompt && !story.hasActed);
 
-const countsEvents = $derived(stopsAtEvents || isExercise);
-const action = $derived(beginsPress && isAtPrompt ? undefined : actionOnSlider(player));
-const scale = $derived(countsEvents ? eventScale(player) : new StepScale(player, story, action));
+// svelte-ignore state_referenced_locally (a figure keeps its player)
+const slider = new Slider(player, story, () => ({
+  countsEvents: stopsAtEvents || isExercise,
+  beginsPress,
+}));
+const { countsEvents } = $derived(slider);
+$effect(() => slider.noteShown(slider.scale.value));
 const current = $derived.by(() => {
   const step = countsEvents ? player.step : player.currentStep;
-  if (!step || (!countsEvents && step.action !== action)) return undefined;
+  if (!step) return undefined;
   const played = player.stepsOf(step.action).filter(({ isDetail }) => !isDetail);
   const nth = played.findIndex(({ index }) => index >= step.index);
   const name = played.every(({ name }) => name) ? played[nth]?.name : undefined;
   if (played.length > 1) return { step, label: name ?? `${nth + 1} of ${played.length}` };
   const sole = player.run.history.actions[step.action];
-  return countsEvents || !sole ? undefined : { step, label: name ?? player.scenario.label(sole) };
+  const label = name ?? (sole ? player.scenario.label(sole) : 'Start');
+  return countsEvents ? undefined : { step, label };
 });
 /** It searches the page, so it is checked once for each step. */
 const isPremise = $derived(shownStep !== undefined && player.premise !== undefined);
@@ -234,15 +237,25 @@ const transport: TransportParts = $derived({
     ]
       .flat()
       .join(': '),
-    scale,
+    scale: slider.scale,
+    onresize: (px) => (slider.widthPx = px),
+    onrelease: (value) => slider.release(value),
     hasLabels: true,
     dragsByEvents: areToolsOpen,
     current,
     hidesLaterNames: isPremise,
   },
-  afterScrubber: offersReset
-    ? { control: 'reset', text: 'Start over', icon: 'restart', onclick: startOver }
-    : undefined,
+  afterScrubber: player.hasRunAside
+    ? { control: 'reset', text: 'Return to your run', onclick: () => view.leave() }
+    : hasStory
+      ? {
+          control: 'reset',
+          text: 'Start over',
+          icon: 'restart',
+          onclick: startOver,
+          'aria-disabled': isUntouched,
+        }
+      : undefined,
   last: {
     control: 'more',
     text: 'More',
@@ -276,13 +289,8 @@ function enterTab(id: string): void {
   viewElement.scrollTo(0, 0);
 }
 
-function returnToOwnRun(): void {
-  root.focus({ preventScroll: true }); // the pressed button is about to disappear
-  view.leave();
-}
-
 function resumeFollowing(): void {
-  root.focus({ preventScroll: true });
+  root.focus({ preventScroll: true }); // the pressed button is about to disappear
   onresume?.();
 }
 
@@ -299,7 +307,7 @@ onMount(() => {
 
 function startOver(): void {
   if (figureOfLink(location.hash) === id) clearLink();
-  if (!(document.activeElement as Element).closest('.figure-tools'))
+  if (!(document.activeElement as Element).closest('.figure-tools, .transport'))
     root.focus({ preventScroll: true }); // the pressed button is about to disappear
   story.notePress(false);
   player.reset();
@@ -375,6 +383,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   {transport}
   isReady={ready}
   linkHere={isRecording ? undefined : () => player.share(id)}
+  isRewound={!isAtEnd && story.hasActed}
   ending={player.ended}
   refusal={player.refusal?.message}
   onstartover={startOver}
@@ -454,11 +463,6 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
       />
     </div>
   {/if}
-  {#snippet extraControl()}
-    {#if player.hasRunAside}
-      <button class="own-run" type="button" onclick={returnToOwnRun}>Return to your run</button>
-    {/if}
-  {/snippet}
   {#snippet foot()}
     <div class="figure-tools ui-stack" id="{uid}-tools" hidden={!areToolsOpen}>
       {#if areToolsOpen}

@@ -21,6 +21,8 @@ interface Props extends HTMLAttributes<HTMLElement> {
   transport: TransportParts;
   /** Returns the URL fragment of the displayed position. Absent if the run cannot be shared. */
   linkHere?: (() => string) | undefined;
+  /** Set if a link would also contain steps that follow the displayed position. */
+  isRewound?: boolean;
   /** The reason that the run cannot continue. */
   ending?: string | undefined;
   /** The reason that the link in the URL was rejected. */
@@ -30,8 +32,6 @@ interface Props extends HTMLAttributes<HTMLElement> {
   head: Snippet;
   /** Covers the question. */
   cover?: Snippet;
-  /** Follows the playback controls, in their row. */
-  extraControl?: Snippet;
   /** Comes last in the figure. */
   foot: Snippet;
   root?: HTMLElement | undefined;
@@ -43,12 +43,12 @@ let {
   isReady,
   transport,
   linkHere,
+  isRewound = false,
   ending,
   refusal,
   onstartover,
   head,
   cover,
-  extraControl,
   foot,
   children,
   root = $bindable(),
@@ -69,7 +69,7 @@ $effect(() => {
   shared = undefined;
 });
 $effect(() => {
-  if (player.playing) shared = undefined;
+  if (player.playing || player.isScrubbing) shared = undefined;
 });
 
 async function share(): Promise<void> {
@@ -80,7 +80,8 @@ async function share(): Promise<void> {
     history.replaceState(history.state, '', url.hash);
     shared = { url: url.href, notice: 'The link is in the address bar.' };
     await navigator.clipboard.writeText(url.href);
-    shared &&= { url: url.href, notice: 'Link copied. It opens the figure at this exact point.' };
+    const rest = isRewound ? ', and includes the later steps' : '';
+    shared &&= { url: url.href, notice: `Link copied. It opens at this exact point${rest}.` };
   } catch (error) {
     shared ??= {
       notice: isFerrisError(error, 'FERRIS_TOO_LARGE') ? TOO_LONG : (error as Error).message,
@@ -138,7 +139,6 @@ function onkeydown(event: KeyboardEvent): void {
   {@render children?.()}
   <div class="figure-controls">
     <Transport {player} {stepper} parts={transport} onshare={linkHere && share} />
-    {@render extraControl?.()}
   </div>
   <div class="figure-sharing" hidden={!shared}>
     <div>

@@ -6,6 +6,9 @@ export interface ScrubberParts {
   readonly label: string;
   readonly valueText: string;
   readonly scale: Scale;
+  readonly onresize?: (linePx: number) => void;
+  /** Receives the value at which a press or a drag has ended. */
+  readonly onrelease?: (value: number) => void;
   /** Set if the slider names its steps, or counts them, below its line. */
   readonly hasLabels?: boolean;
   /** The step that the slider marks, and its label if there is no room for all names. */
@@ -19,10 +22,15 @@ export interface ScrubberParts {
 
 <script lang="ts">
 // The slider of the playback controls. Its styles are in src/kit/styles/figure.css.
+//
+// It follows the pointer itself, because a range input moves at a touch that becomes a scroll, and
+// on iOS ignores a drag that begins beside the thumb. `input` serves only assistive technology.
+import { flushSync } from 'svelte';
 import type { Playback } from '../play/playback.svelte.ts';
 import Prose from './Prose.svelte';
 import { drawnMarks } from './scrubber-marks.ts';
-import { type Gesture, type Segment, segmentOf } from './slider-scale.ts';
+import { namesFit, PHONE_LINE_PX, type Segment, segmentOf } from './slider-layout.ts';
+import type { Gesture } from './slider-scale.ts';
 
 interface Props extends ScrubberParts {
   player: Playback;
@@ -33,29 +41,28 @@ let {
   tabindex,
   label,
   valueText,
-  scale: latest,
+  scale,
+  onresize,
+  onrelease,
   hasLabels = false,
   current,
   dragsByEvents = false,
   hidesLaterNames = false,
 }: Props = $props();
 
-/** The average width of a name's letters, and the least space between two names. */
-const LETTER_PX = 5.6;
-const NAME_GAP_PX = 6;
-/** A narrower line, as on a phone, has only the current name. */
-const NAMES_PX_MIN = 210;
 /** A pointer that has moved this far is dragging. */
 const DRAG_PX = 6;
+/** iOS fires the `input` of a tap after the finger has left. */
+const LATE_INPUT_MS = 500;
+const OPENING = { duration: 250, easing: 'ease-out' };
 
-/** Width of the line. The initial value suits a phone, and applies until it is measured. */
-let linePx = $state(130);
-/** The scale holds still during a drag, unless the drag makes a press. */
-let held: Scale | undefined = $state.raw();
-let grabbedX = 0;
-let gesture: Gesture = 'nudge';
+let line: HTMLElement;
+let action: HTMLElement;
+let input: HTMLInputElement;
+let linePx = $state(PHONE_LINE_PX);
+let grabbed: { readonly x: number; readonly y: number; isDragging: boolean } | undefined;
+let releasedMs = -Infinity;
 
-const scale = $derived(held && !held.isStale ? held : latest);
 const { min, max, value, segments } = $derived(scale);
 const fractionOf = (at: number): number => (at - min) / Math.max(max - min, 1);
 /** During playback, the slider moves by whole pixels, so that most frames need not repaint it. */
@@ -71,63 +78,91 @@ const marks = $derived(
 );
 const nameOf = ({ steps }: Segment): string | undefined => steps.at(-1)?.name;
 const marked = $derived(segmentOf(segments, current?.step));
-const passedCount = $derived(segments.filter(({ to }) => to * max <= value).length);
-const showsNames = $derived(
-  linePx >= NAMES_PX_MIN &&
-    segments.length > 0 &&
-    segments.every(
-      (one) => (nameOf(one)?.length ?? Infinity) * LETTER_PX + NAME_GAP_PX <= widthOf(one),
-    ),
-);
+const passedCount = $derived(segments.filter(({ to }) => to * max <= value + 1).length);
+const showsNames = $derived((marked || !current) && namesFit(segments, linePx));
+/** The part of the line that the segments cover. */
+const [left, right] = $derived([segments[0]?.from ?? 0, segments.at(-1)?.to ?? 1]);
 const named = $derived(
   hidesLaterNames ? segments.slice(0, segments.indexOf(marked as Segment) + 1) : segments,
 );
-
-function widthOf({ from, to }: Segment): number {
-  return (to - from) * linePx;
-}
 
 function isInSegments(at: number): boolean {
   return segments.some(({ from, to }) => from <= fractionOf(at) && fractionOf(at) <= to);
 }
 
-function scrub({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
-  if (player.isScrubbing) held = scale;
-  scale.move(input.valueAsNumber, gesture);
-  input.valueAsNumber = scale.value;
+function resize(px: number): void {
+  linePx = px;
+  onresize?.(px);
 }
 
-function grab({ shiftKey, clientX }: PointerEvent): void {
-  [held, grabbedX] = [latest, clientX];
-  gesture = shiftKey ? 'drag by events' : 'press';
-  player.pause();
+function valueUnder({ clientX }: PointerEvent): number {
+  const { x, width } = line.getBoundingClientRect();
+  return Math.round(min + Math.min(Math.max((clientX - x) / width, 0), 1) * (max - min));
+}
+
+function move(event: PointerEvent, gesture: Gesture): void {
+  if (!player.isScrubbing) player.pause();
   player.isScrubbing = true;
+  scale.move(valueUnder(event), event.shiftKey ? 'drag by events' : gesture);
 }
 
-function follow({ shiftKey, clientX }: PointerEvent): void {
-  if (!player.isScrubbing || (gesture === 'press' && Math.abs(clientX - grabbedX) < DRAG_PX))
-    return;
-  gesture = shiftKey || dragsByEvents ? 'drag by events' : 'drag';
+/** A finger may be about to scroll the page, so it acts only once it moves sideways or lifts. */
+function grab(event: PointerEvent): void {
+  if (event.button !== 0) return;
+  grabbed = { x: event.clientX, y: event.clientY, isDragging: false };
+  if (event.pointerType !== 'mouse') return;
+  input.setPointerCapture(event.pointerId);
+  move(event, 'press');
 }
 
-function release(): void {
-  [held, gesture] = [undefined, 'nudge'];
-  player.isScrubbing = false;
+function follow(event: PointerEvent): void {
+  if (!grabbed) return;
+  const verticalPx = player.isScrubbing ? 0 : Math.abs(event.clientY - grabbed.y);
+  grabbed.isDragging ||= Math.abs(event.clientX - grabbed.x) > Math.max(DRAG_PX, verticalPx);
+  if (grabbed.isDragging) move(event, dragsByEvents ? 'drag by events' : 'drag');
+}
+
+function release(event: PointerEvent): void {
+  const isLifted = grabbed && event.type === 'pointerup';
+  if (isLifted && !player.isScrubbing) move(event, 'press');
+  [grabbed, releasedMs, player.isScrubbing] = [undefined, event.timeStamp, false];
+  if (isLifted) open(valueUnder(event));
+}
+
+/** If the release has opened an action, its segments grow from the thumb's earlier place. */
+function open(releasedAt: number): void {
+  const [before, from] = [scale, fractionOf(value)];
+  flushSync(() => onrelease?.(releasedAt));
+  if (scale === before || player.isStill) return;
+  action.animate([{ offset: 0, left: `${from * 100}%`, width: 0 }], OPENING);
+  input.animate([{ offset: 0, translate: `${(from - fractionOf(value)) * linePx}px` }], OPENING);
+}
+
+function oninput({ timeStamp }: Event): void {
+  if (!grabbed && timeStamp - releasedMs > LATE_INPUT_MS) scale.move(input.valueAsNumber, 'nudge');
+  input.valueAsNumber = scale.value;
 }
 </script>
 
 <div class="scrubber" data-labeled={hasLabels ? '' : undefined}>
-  <div class="scrubber-line" bind:clientWidth={linePx}>
+  <div class="scrubber-line" bind:this={line} bind:clientWidth={null, resize}>
     <span class="scrubber-past" style:width="{Math.min(fractionOf(drawn), 1) * 100}%"></span>
-    {#each segments as { from, to }, nth (nth)}
-      <span
-        class="scrubber-segment"
-        style:left="{from * 100}%"
-        style:width="{(to - from) * 100}%"
-        data-current={segments[nth] === marked ? '' : undefined}
-        data-ahead={segments[nth] !== marked && nth >= passedCount ? '' : undefined}
-      ></span>
-    {/each}
+    <span
+      class="scrubber-action"
+      style:left="{left * 100}%"
+      style:width="{(right - left) * 100}%"
+      bind:this={action}
+    >
+      {#each segments as { from, to }, nth (nth)}
+        <span
+          class="scrubber-segment"
+          style:left="{((from - left) / (right - left)) * 100}%"
+          style:width="{((to - from) / (right - left)) * 100}%"
+          data-current={segments[nth] === marked ? '' : undefined}
+          data-ahead={segments[nth] !== marked && nth >= passedCount ? '' : undefined}
+        ></span>
+      {/each}
+    </span>
     {#each drawnMarks(marks, max - min, linePx) as { kind, cursor }, place (place)}
       <span class="scrubber-mark" data-kind={kind} style:left="{fractionOf(cursor) * 100}%"></span>
     {/each}
@@ -147,9 +182,7 @@ function release(): void {
         </button>
       {/each}
     {:else if current}
-      {const at = $derived(
-        segments.length === 1 ? 0.5 : marked ? (marked.from + marked.to) / 2 : fractionOf(value),
-      )}
+      {const at = $derived(marked ? (marked.from + marked.to) / 2 : fractionOf(value))}
       <span class="scrubber-label" aria-hidden="true" style:--at="{at * 100}%">
         <Prose text={current.label} />
       </span>
@@ -165,7 +198,8 @@ function release(): void {
     {tabindex}
     aria-label={label}
     aria-valuetext={valueText}
-    oninput={scrub}
+    bind:this={input}
+    {oninput}
     onpointerdown={grab}
     onpointermove={follow}
     onpointerup={release}

@@ -3,7 +3,7 @@ import type { HTMLButtonAttributes } from 'svelte/elements';
 import type { IconName } from './Icon.svelte';
 import type { ScrubberParts } from './Scrubber.svelte';
 
-/** A button. It shows an icon, or else a value such as the speed, above its text. */
+/** A button. It may show an icon, or a value such as the speed, above its text. */
 interface Control extends HTMLButtonAttributes {
   /** Identifies the button in `data-control`. */
   readonly control: string;
@@ -20,7 +20,7 @@ export interface TransportParts {
   /** Default: the speed, which otherwise follows the scrubber if there is room. */
   readonly afterPlay?: Control;
   readonly scrubber: ScrubberParts;
-  /** Follows the scrubber, and may come and go. */
+  /** Follows the scrubber. Its width is fixed, whatever its text. */
   readonly afterScrubber?: Control | undefined;
   /** The displayed time, next to the scrubber. */
   readonly seconds?: string;
@@ -53,13 +53,6 @@ let root: HTMLElement;
 /** The control that currently holds the tab stop. */
 let focused = $state('scrubber');
 
-/** A control that appeared during a drag would change the width of the scrubber. */
-let shownAfter: Control | undefined;
-const afterScrubber = $derived.by(() => {
-  if (!player.isScrubbing) shownAfter = parts.afterScrubber;
-  return shownAfter;
-});
-const stop = $derived(focused === 'reset' && !afterScrubber ? 'scrubber' : focused);
 const speed: Control = $derived({
   control: 'speed',
   text: 'Speed',
@@ -73,7 +66,7 @@ function onkeydown(event: KeyboardEvent): void {
   event.preventDefault();
   const all = [...root.querySelectorAll<HTMLElement>('[data-control]')];
   const controls = all.filter(({ offsetWidth }) => offsetWidth > 0);
-  const now = controls.findIndex(({ dataset }) => dataset.control === stop);
+  const now = controls.findIndex(({ dataset }) => dataset.control === focused);
   controls.at((now + (key === 'nextControl' ? 1 : -1)) % controls.length)?.focus();
 }
 
@@ -88,10 +81,10 @@ function onfocusin({ target }: FocusEvent): void {
     class="transport-button"
     type="button"
     data-control={control}
-    tabindex={control === stop ? 0 : -1}
+    tabindex={control === focused ? 0 : -1}
     {...attributes}
   >
-    {#if icon}<Icon name={icon} size={18} />{:else}<b>{value}</b>{/if}<Prose {text} />
+    {#if icon}<Icon name={icon} size={18} />{:else if value}<b>{value}</b>{/if}<Prose {text} />
   </button>
 {/snippet}
 
@@ -122,11 +115,11 @@ function onfocusin({ target }: FocusEvent): void {
     ...parts.play,
   })}
   {@render button(parts.afterPlay ?? speed)}
-  <Scrubber {player} tabindex={stop === 'scrubber' ? 0 : -1} {...parts.scrubber} />
+  <Scrubber {player} tabindex={focused === 'scrubber' ? 0 : -1} {...parts.scrubber} />
   {#if parts.seconds}
     <span class="transport-count" style:--digits="6ch"><b>{parts.seconds}</b> s</span>
   {/if}
-  {#if afterScrubber}{@render button(afterScrubber)}{/if}
+  {#if parts.afterScrubber}{@render button(parts.afterScrubber)}{/if}
   {#if parts.afterPlay}{@render button({ ...speed, 'data-optional': '' })}{/if}
   {#if onshare}
     {@render button({

@@ -1,56 +1,42 @@
-// The scales of a figure's slider, which map its positions to the run and back.
-//
-// The scale of events is linear. The scale of steps gives most of the width to the current action:
-//
-//     earlier actions          the current action           later actions
-//     ──┬──┬─┬──┬────┼──────────┼───────▮··┼··········┼·········┼··┬···┬···
-//                       Encode      Write      Sync      Recover
-//
-// At the prompt, a single empty segment takes the place of the current action.
+// The scales of a figure's slider, which map its positions to the run and back. The scale of events
+// is linear. On the scale of steps, every step has its own place (slider-layout.ts).
 
 import type { Playback } from '../play/playback.svelte.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
 import { isSameStep, type Step } from '../play/steps.ts';
+import {
+  type Opening,
+  type Segment,
+  type Slot,
+  type Span,
+  segmentOf,
+  segmentsOf,
+  slotsOf,
+} from './slider-layout.ts';
 
 /** A `press` is a pointer that has not moved, and a `nudge` comes from assistive technology. */
 export type Gesture = 'press' | 'drag' | 'drag by events' | 'nudge';
 
-/** A part of the slider, between two fractions of its width. */
-export interface Segment {
-  readonly from: number;
-  readonly to: number;
-  /** The cursor positions at its ends. */
-  readonly first: number;
-  readonly end: number;
-  /** A step, after the details that lead to it. Empty outside the current action. */
-  readonly steps: readonly Step[];
-}
-
 export interface Scale {
-  /** True once the player has changed its run, or has entered the empty segment. */
-  readonly isStale: boolean;
   readonly min: number;
   readonly max: number;
   /** The value of the player's position. */
   readonly value: number;
-  /** One for each step of the current action. */
+  /** One for each step of the open action. */
   readonly segments: readonly Segment[];
   valueAt(cursor: number): number;
   move(value: number, gesture: Gesture): void;
 }
 
-const VALUES = 1000;
-/** The share of the earlier actions, and that of the later ones. */
-const SIDE = 0.15;
+/** Enough to tell apart the steps of hundreds of actions. */
+export const VALUES = 100_000;
 /** A drag that is this close to the end of a continuous step shows that end. */
 const SNAP = 0.05;
-/** The least width of a name, and the space around it, in characters. */
-const NAME_MIN = 6;
-const NAME_GAP = 2;
+/** The prompt stands a little after the step that ends there, so that Step to it moves the thumb. */
+const PROMPT = 0.06;
 
 export function eventScale(player: Playback): Scale {
   return {
-    isStale: false,
     get min() {
       return player.start;
     },
@@ -66,122 +52,131 @@ export function eventScale(player: Playback): Scale {
   };
 }
 
-/** Returns the action whose steps the slider shows, which is the next one if none has begun. */
-export function actionOnSlider(player: AnyPlayer): number | undefined {
-  const { currentStep: step, start, run } = player;
-  const isSetup = step && step.end <= start && (run.spans[step.action]?.first ?? 0) < start;
-  return (step && !isSetup ? step : player.nextStep)?.action;
-}
-
-export function segmentOf(segments: readonly Segment[], step?: Step): Segment | undefined {
-  return segments.find(({ steps }) => steps.some((one) => isSameStep(one, step)));
-}
-
 export class StepScale implements Scale {
   readonly min = 0;
   readonly max = VALUES;
   readonly segments: readonly Segment[];
   readonly #player: AnyPlayer;
-  readonly #run: object;
-  /** Also has a segment for the earlier actions, and one for the later ones. */
-  readonly #all: readonly Segment[];
   readonly #stepper: Pick<Playback, 'forward' | 'back'>;
+  readonly #slots: readonly Slot[];
+  readonly #open: Slot | undefined;
+  /** The empty segment, which acts as Step. */
+  readonly #press: Span | undefined;
 
-  /** @param action undefined for the empty segment, which acts as Step */
-  constructor(player: AnyPlayer, stepper: Pick<Playback, 'forward' | 'back'>, action?: number) {
-    const { run, start, length, openedAt } = player;
-    const steps = action === undefined ? [] : player.stepsOf(action);
-    const begin = action === undefined ? openedAt : (run.spans[action]?.first ?? 0);
-    const [first, end] = [Math.max(begin, start), steps.at(-1)?.end ?? length];
-    const [from, to] = [first > start ? SIDE : 0, end < length ? 1 - SIDE : 1];
-    this.#run = run;
+  constructor(
+    player: AnyPlayer,
+    stepper: Pick<Playback, 'forward' | 'back'>,
+    opening: Opening,
+    linePx: number,
+  ) {
     this.#player = player;
     this.#stepper = stepper;
-    this.segments = divide({ from, to, first, end, steps });
-    this.#all = [
-      { from: 0, to: from, first: start, end: first, steps: [] },
-      ...this.segments,
-      { from: to, to: 1, first: end, end: length, steps: [] },
-    ].filter((segment) => segment.from < segment.to);
-  }
-
-  get isStale(): boolean {
-    const { run, cursor, openedAt } = this.#player;
-    return run !== this.#run || (this.segments.length === 0 && cursor > openedAt);
+    this.#slots = slotsOf(player, opening, linePx);
+    if ('end' in opening)
+      this.#press = {
+        from: (this.#slots.at(-1)?.to ?? 0) * (1 + PROMPT),
+        to: 1,
+        first: opening.end,
+        end: Infinity,
+      };
+    else this.#open = this.#slots.find(({ action }) => action === opening.action);
+    this.segments = this.#open ? segmentsOf(player, this.#open, true) : [];
   }
 
   get value(): number {
     const { currentStep: step, cursor, between, isMoving, playing } = this.#player;
-    const segment = segmentOf(this.segments, step);
-    if (!step || !segment) return cursor > this.#player.start ? this.valueAt(cursor) : 0;
-    const isReached = cursor >= step.end || (isMoving && !playing);
+    const segment = this.#segmentOf(step);
+    if (!step || !segment) return this.#valueOutsideSteps;
+    const isReached = step.isDetail || cursor >= step.end || (isMoving && !playing);
     if (between && !step.isDetail) return valueIn(segment, between.progress);
-    if (!isReached && !step.isDetail) return valueIn(segment, partAt(segment, cursor));
-    return valueIn(segment, 1 - (segment.steps.at(-1)!.index - step.index) / segment.steps.length);
+    const { steps } = segment;
+    const reached = (steps.findIndex((one) => isSameStep(one, step)) + 1) / steps.length;
+    return valueIn(segment, isReached ? reached : partAt(segment, cursor));
   }
 
   valueAt(cursor: number): number {
-    const segment = this.#all.find(({ end }) => cursor <= end);
-    return segment ? valueIn(segment, partAt(segment, cursor)) : Infinity;
+    const isAround = ({ end }: Span) => cursor <= end;
+    const slot = this.#slots.find(isAround);
+    const span = (slot === this.#open && this.segments.find(isAround)) || slot;
+    return span ? valueIn(span, (cursor - span.first) / (span.end - span.first || 1)) : Infinity;
+  }
+
+  /** Returns the compressed action at a value, if there is one. */
+  compressedAt(value: number): number | undefined {
+    const slot = spanAt(this.#slots, value);
+    return slot === this.#open ? undefined : slot?.action;
   }
 
   move(value: number, gesture: Gesture): void {
     const player = this.#player;
-    const segment = this.#all.find(({ to }) => value / VALUES <= to);
-    if (gesture === 'nudge' || !segment) {
-      if (value > this.value + (gesture === 'nudge' ? 0 : SNAP * VALUES)) this.#stepper.forward();
-      else if (gesture === 'nudge') this.#stepper.back();
-      else player.seek(player.openedAt);
-      return;
+    const slot = spanAt(this.#slots, value);
+    const segment = slot && spanAt(this.#segmentsIn(slot), value);
+    if (gesture === 'nudge') this.#stepper[value > this.value ? 'forward' : 'back']();
+    else if (value === 0) player.seek(player.start);
+    else if (segment) this.#moveIn(segment, slot, partOf(segment, value), gesture);
+    else if (slot) player.seek(slot.end);
+    else if (this.#press) {
+      player.seek(Math.min(this.#press.first, player.length));
+      if (partOf(this.#press, value) > SNAP) this.#stepper.forward();
     }
-    const { from, to, first, end, steps } = segment;
-    const part = (value / VALUES - from) / (to - from);
-    const cursor = Math.round(first + part * (end - first));
-    const step = steps.at(-1);
-    if (gesture === 'drag by events') player.seek(cursor);
-    else if (!step) player.seek(nearestStop(player, cursor));
-    else if (gesture === 'press' && value > 0)
-      player.showStep(segment === this.segments[0] ? (steps[0] as Step) : step);
-    else if (step.isContinuous && part > SNAP && part < 1 - SNAP) player.restInside(step, part);
+  }
+
+  #moveIn({ first, end, steps }: Segment, slot: Slot, part: number, gesture: Gesture): void {
+    const player = this.#player;
+    const step = steps.at(-1) as Step;
+    const isOpen = slot === this.#open;
+    if (gesture === 'drag by events') {
+      player.seek(Math.round(first + part * (end - first)));
+      if (!player.step && !player.isAtPrompt) player.moveByEvents(0); // instead of the phrase
+    } else if (gesture === 'press' && isOpen)
+      player.showStep(steps[0] === this.segments[0]?.steps[0] ? (steps[0] as Step) : step);
+    else if (gesture === 'drag' && step.isContinuous && part > SNAP && part < 1 - SNAP)
+      player.restInside(step, part);
     else {
-      const before = this.segments[this.segments.indexOf(segment) - 1]?.steps.at(-1);
-      const stop = [before, ...steps][Math.round(part * steps.length)];
-      if (stop) player.showStep(stop);
+      // In a compressed action, the position must stay in the action that a release would open.
+      const count = (isOpen ? Math.round : Math.ceil)(part * steps.length);
+      const stop = steps[count - 1] ?? player.stepsOf(slot.action)[(steps[0] as Step).index - 1];
+      if (stop && stop.end >= player.start) player.showStep(stop);
       else player.seek(first);
     }
   }
+
+  /** The value of the start, of the prompt, or of events that belong to no step on the slider. */
+  get #valueOutsideSteps(): number {
+    const { cursor, start, isAtPrompt, nextStep } = this.#player;
+    if (cursor <= start) return 0;
+    if (!isAtPrompt) return Math.min(this.valueAt(cursor), VALUES);
+    if (this.#press) return valueIn(this.#press, 0);
+    const next = this.#segmentOf(nextStep);
+    return next ? valueIn(next, Math.max(partAt(next, cursor), PROMPT)) : VALUES;
+  }
+
+  #segmentsIn(slot: Slot): readonly Segment[] {
+    return slot === this.#open ? this.segments : segmentsOf(this.#player, slot, false);
+  }
+
+  #segmentOf(step: Step | undefined): Segment | undefined {
+    const slot = this.#slots.find(({ action }) => action === step?.action);
+    return slot && segmentOf(this.#segmentsIn(slot), step);
+  }
 }
 
-/** Returns a segment for each step that playback shows. A longer name gets a wider one. */
-function divide({ from, to, first, steps }: Segment): Segment[] {
-  const played = steps.filter(({ isDetail }) => !isDetail);
-  const isNamed = played.every(({ name }) => name);
-  const weightOf = ({ name = '' }: Step): number =>
-    isNamed ? Math.max(name.length, NAME_MIN) + NAME_GAP : 1;
-  const share = (count: number): number =>
-    played.slice(0, count).reduce((sum, step) => sum + weightOf(step), 0);
-  const edge = (count: number): number =>
-    count === played.length ? to : from + ((to - from) * share(count)) / share(played.length);
-  return played.map((step, nth) => ({
-    from: edge(nth),
-    to: edge(nth + 1),
-    first: Math.max(played[nth - 1]?.end ?? 0, first),
-    end: step.end,
-    steps: steps.slice((played[nth - 1]?.index ?? -1) + 1, step.index + 1),
-  }));
+/** A sum of widths may be a little short of the slider's end, so each edge is rounded. */
+function spanAt<T extends Span>(spans: readonly T[], value: number): T | undefined {
+  return spans.find(({ to }) => value <= Math.round(to * VALUES));
 }
 
-function partAt({ first, end }: Segment, cursor: number): number {
-  return end > first ? Math.max(cursor - first, 0) / (end - first) : 0;
+/** Returns the part of a segment that a cursor has passed. Each of its details has an equal share. */
+function partAt({ first, steps }: Segment, cursor: number): number {
+  const nth = steps.findIndex(({ end }) => end >= cursor);
+  const [from, to] = [steps[nth - 1]?.end ?? first, steps[nth]?.end ?? 0];
+  return nth < 0 ? 1 : (nth + Math.max(cursor - from, 0) / (to - from || 1)) / steps.length;
 }
 
-function valueIn({ from, to }: Segment, part: number): number {
+function partOf({ from, to }: Span, value: number): number {
+  return Math.min((value / VALUES - from) / (to - from), 1);
+}
+
+function valueIn({ from, to }: Span, part: number): number {
   return (from + part * (to - from)) * VALUES;
-}
-
-function nearestStop(player: AnyPlayer, cursor: number): number {
-  let [below, above] = [cursor, cursor];
-  while (!player.isStop(below)) below--;
-  while (!player.isStop(above)) above++;
-  return above - cursor < cursor - below ? above : below;
 }

@@ -36,7 +36,7 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
   get isIdling(): boolean {
     const action = this.run.spans.findLastIndex(({ first }) => first < this.cursor);
     const isIdle = action >= this.scenario.script.length && !this.isPlayingPress;
-    return this.clock.isRunning || (isIdle && !!idleTicksOf(this.run.history.actions[action]));
+    return !!this.clock.course || (isIdle && !!idleTicksOf(this.run.history.actions[action]));
   }
 
   override play(): void {

@@ -21,6 +21,19 @@ function expectNoRepetition(steps: readonly Shown[]): void {
   soft(captions(repeated), 'steps that show nothing new').toEqual([]);
 }
 
+/** On a scale of events, a step without events stays in place, and only the same run is comparable. */
+function expectThumbToMove(direction: 1 | -1, steps: readonly Shown[]): void {
+  const wrong = steps.slice(1).filter((now, nth) => {
+    const before = steps[nth]!;
+    const moved = (now.thumb - before.thumb) * direction;
+    const countsEvents = now.scale.startsWith('Event');
+    if (now.actions !== before.actions) return direction < 0 && !countsEvents && moved <= 0;
+    if (direction > 0 && before.isAtPrompt) return false;
+    return now.scale !== before.scale || (countsEvents ? moved < 0 : moved <= 0);
+  });
+  soft(captions(wrong), `the thumb moves by ${direction}, on the same scale`).toEqual([]);
+}
+
 async function checkStory(figure: Locator, id: string): Promise<void> {
   const prompt = await shownBy(figure);
   const story = await walk(figure, 'forward');
@@ -41,15 +54,20 @@ async function checkStory(figure: Locator, id: string): Promise<void> {
   const retraced = captions([prompt, ...story.slice(0, -1)]).reverse();
   soft(captions(back), 'Back undoes each Step').toEqual(retraced);
   soft(back.at(-1)?.state, 'the state at the prompt').toBe(prompt.state);
-  const again = captions(await walk(figure, 'forward'));
-  if (id !== READS_THE_CLOCK) soft(again, 'the second telling').toEqual(captions(story));
+  expectThumbToMove(1, [prompt, ...story]);
+  expectThumbToMove(-1, [story.at(-1)!, ...back]);
+  const again = await walk(figure, 'forward');
+  expectThumbToMove(1, [back.at(-1)!, ...again]);
+  if (id !== READS_THE_CLOCK) soft(captions(again), 'the second telling').toEqual(captions(story));
 
   const earlier = await walk(figure, 'back');
   if (process.env['SHOW_STORIES']) console.log(`  start: ${earlier.at(-1)?.caption}`);
   expectNoRepetition(earlier);
+  expectThumbToMove(-1, earlier);
   if (!earlier.at(-1)?.isAtPrompt) {
-    const [last] = captions(await walk(figure, 'forward', 'prompt')).slice(-1);
-    soft(last, 'Step from the start stops at the prompt').toBe(prompt.caption);
+    const script = await walk(figure, 'forward', 'prompt');
+    expectThumbToMove(1, [earlier.at(-1)!, ...script]);
+    soft(script.at(-1)?.caption, 'Step from the start stops at the prompt').toBe(prompt.caption);
   }
 }
 

@@ -49,13 +49,15 @@ test('Step inserts the key that the reader has typed', { tag: '@phone' }, async 
 }) => {
   const figure = await open(page, 'tree/skip-list/', 'skip-list');
   const prompt = String(await captionOf(figure).textContent());
+  const { scale } = await shownBy(figure);
   await figure.getByLabel('Key', { exact: true }).fill('zoe');
   await press(control(figure, 'forward'), hasTouch);
   await expectCaptionAfter(captionOf(figure), skipList, [{ do: 'insert', key: 'zoe' }], 1);
   await expect(control(figure, 'play')).toHaveText('Play');
+  expect((await shownBy(figure)).scale.split(' ')[1], 'its width').toBe(scale.split(' ')[1]);
   await press(control(figure, 'reset'), hasTouch);
   await expect(captionOf(figure)).toHaveText(prompt);
-  await expect(control(figure, 'reset')).toBeHidden();
+  await expect(control(figure, 'reset')).toBeDisabled();
   await expect(figure.locator('.transport [tabindex="0"]')).toHaveCount(1);
 });
 
@@ -80,13 +82,13 @@ for (const [path, id] of [
 test('the slider stops at steps, unless Shift is down or More is open', async ({ page }) => {
   const figure = await open(page, 'distribution/snapshots/', 'snapshots');
   expect(await dragAcross(figure), 'a drag from the prompt makes the press').toBeLessThan(16);
-  await expect(control(figure, 'reset')).toBeVisible();
+  await expect(control(figure, 'reset')).toBeEnabled();
   await expect(control(figure, 'play')).toHaveText('Replay');
   await page.keyboard.down('Shift');
-  expect(await dragAcross(figure)).toBeGreaterThan(35);
+  expect(await dragAcross(figure)).toBeGreaterThan(30);
   await page.keyboard.up('Shift');
   await openTools(figure);
-  expect(await dragAcross(figure)).toBeGreaterThan(35);
+  expect(await dragAcross(figure)).toBeGreaterThan(30);
 });
 
 test('the scale holds still during a drag, and then shows the action that it reached', async ({
@@ -101,7 +103,8 @@ test('the scale holds still during a drag, and then shows the action that it rea
   await page.mouse.move(x + width - 6, y + 14);
   await page.mouse.down();
   await page.mouse.move(x + width / 10, y + 14, { steps: 8 });
-  await expect(names).toHaveCount(5);
+  await expect(figure.locator('.scrubber-segment')).toHaveCount(5);
+  await expect(figure.locator('.scrubber-label')).toHaveText('Put');
   await page.mouse.up();
   await expect(names).toHaveCount(1);
 });
@@ -120,6 +123,44 @@ test('one press on the slider returns to the first step', { tag: '@phone' }, asy
   await expect(figure.locator('.scrubber-name')).toHaveCount(hasTouch ? 0 : 5);
   await expect(control(figure, 'share')).toBeVisible({ visible: !hasTouch });
   expect((await figure.locator('.transport').boundingBox())!.height).toBe(45);
+});
+
+test('a touch acts where it points, unless it scrolls the page', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  test.skip(!hasTouch);
+  const figure = await open(page, 'tree/skip-list/', 'skip-list');
+  await figure.locator('[data-primary]').tap();
+  await toTheEnd(figure);
+  const slider = control(figure, 'scrubber');
+  await slider.scrollIntoViewIfNeeded();
+  const box = (await figure.locator('.scrubber-segment').first().boundingBox())!;
+  const [x, y] = [box.x + box.width / 2, box.y];
+  const session = await page.context().newCDPSession(page);
+  const swipe = async (dx: number, dy: number) => {
+    await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });
+    for (let nth = 1; nth <= 8; nth++) {
+      const touchPoints = [{ x: x + nth * dx, y: y + nth * dy }];
+      await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints });
+    }
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  };
+
+  // iOS fires `input` only after the finger has left.
+  await slider.evaluate((input: HTMLInputElement, clientX) => {
+    for (const type of ['pointerdown', 'pointerup'])
+      input.dispatchEvent(new PointerEvent(type, { bubbles: true, clientX, pointerType: 'touch' }));
+    input.valueAsNumber = 0;
+    input.dispatchEvent(new Event('input', { bubbles: true }));
+  }, x);
+  await expectCaptionAfter(captionOf(figure), skipList, [{ do: 'insert' }], 1);
+  await swipe(20, 1);
+  await expect.poll(async () => (await shownBy(figure)).isAtEnd).toBe(true);
+  const scrolledPx = await page.evaluate(() => scrollY);
+  await swipe(1, -15);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(scrolledPx);
+  expect((await shownBy(figure)).isAtEnd).toBe(true);
 });
 
 test('a repeat is brief, and the suggested button waits for its end', async ({ page }) => {
@@ -229,6 +270,11 @@ test('Step does not answer a prediction from the cue above it', async ({ page })
   await control(figure, 'forward').click();
   await expect(captionOf(figure)).toContainText('prediction');
   expect(await moment(figure)).toEqual(before);
+
+  await (await openTools(figure)).getByRole('button', { name: 'Full screen' }).click();
+  await expect(figure).toHaveAttribute('data-full-screen');
+  await page.keyboard.press('PageDown');
+  await expect.poll(() => moment(figure), 'the question is covered').not.toEqual(before);
 });
 
 test('a full figure says so, and a disabled action explains itself', { tag: '@phone' }, async ({

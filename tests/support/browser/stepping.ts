@@ -13,6 +13,11 @@ export interface Shown {
   readonly isScript: boolean;
   /** The slider's name or number of the step. */
   readonly label: string | undefined;
+  /** The thumb's place on the slider, from 0 to 1. */
+  readonly thumb: number;
+  /** The slider's kind of scale, and the places of its line and its segments. */
+  readonly scale: string;
+  readonly actions: string;
 }
 
 /** A story of more steps has probably entered a cycle. */
@@ -33,6 +38,7 @@ async function pressAndLook(
   { control, until, stepsMax }: { control?: string; until?: string | undefined; stepsMax?: number },
 ): Promise<Shown[]> {
   const player = (root as Hooked).ferrisFigure;
+  const slider = root.querySelector<HTMLInputElement>('[data-control="scrubber"]')!;
   const look = (): Shown => ({
     caption: root.querySelector('.figure-caption')!.textContent.trim(),
     picture: [...root.querySelector('.figure-stage')!.innerHTML].reduce(
@@ -44,6 +50,10 @@ async function pressAndLook(
     isAtEnd: player.isAtEnd,
     isScript: JSON.stringify(player.run.history.actions) === JSON.stringify(player.scenario.script),
     label: root.querySelector('.scrubber-label, .scrubber-name[aria-current]')?.textContent,
+    thumb:
+      (slider.valueAsNumber - Number(slider.min)) / (Number(slider.max) - Number(slider.min) || 1),
+    scale: `${slider.ariaLabel} ${slider.offsetWidth} ${root.querySelector<HTMLElement>('.scrubber-action')!.style.cssText}`,
+    actions: JSON.stringify(player.run.history.actions),
   });
   const button = root.querySelector<HTMLElement>(`[data-control="${control}"]`);
   if (!button) return [look()];

@@ -3,16 +3,35 @@ import { FLUSH, memtable } from '../../../../src/chapters/tree/memtable/scenario
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
 import { Story } from '../../../../src/kit/play/story.svelte.ts';
-import { actionOnSlider, type Gesture, StepScale } from '../../../../src/kit/ui/slider-scale.ts';
+import { Slider } from '../../../../src/kit/ui/slider.svelte.ts';
+import type { Gesture } from '../../../../src/kit/ui/slider-scale.ts';
 import { narrated, PROMPT, settle, useFrames, write } from '../play/played.ts';
 
 useFrames();
 
-const scaleOf = (player: AnyPlayer) => new StepScale(player, player, actionOnSlider(player));
+const sliderOf = (player: AnyPlayer, story = new Story(player, 0, () => undefined)) =>
+  new Slider(player, story, () => ({ countsEvents: false, beginsPress: story.awaitsPress }));
+const scaleOf = (player: AnyPlayer, story?: Story) => sliderOf(player, story).scale;
+
+/** Presses Step or Back to the end. Each press must move the thumb its way, which is returned. */
+function walk(player: AnyPlayer, story: Story, slider: Slider, command: 'forward' | 'back') {
+  const moves: number[] = [];
+  while (command === 'back' ? story.canGoBack : story.canGoForward) {
+    const { scale } = slider;
+    const [{ value }, { run }] = [scale, player];
+    slider.noteShown(value);
+    story[command]();
+    settle(player);
+    if (run === player.run) expect(slider.scale).toBe(scale);
+    moves.push(((slider.scale.value - value) / scale.max) * (command === 'back' ? -1 : 1));
+  }
+  expect(Math.min(...moves)).toBeGreaterThan(0);
+  return moves;
+}
 
 function after(count: number): AnyPlayer {
   const player = new Player(narrated);
-  for (let nth = 1; nth <= count; nth++) player.act(write(nth + 3));
+  for (let nth = 1; nth <= count; nth++) player.act(write(count > 30 ? 2 : nth + 3));
   settle(player);
   return player;
 }
@@ -22,7 +41,7 @@ function sweep(player: AnyPlayer, gesture: Gesture): string[] {
   const scale = scaleOf(player);
   const captions = new Set<string>();
   let shown = 0;
-  for (let value = scale.min; value <= scale.max; value += 5) {
+  for (let value = scale.min; value <= scale.max; value += scale.max / 500) {
     scale.move(value, gesture);
     expect(scale.value).toBeGreaterThanOrEqual(shown);
     shown = scale.value;
@@ -31,10 +50,56 @@ function sweep(player: AnyPlayer, gesture: Gesture): string[] {
   return [...captions];
 }
 
-test.each([1, 30])('the current action has most of the width, after %i presses', (count) => {
-  const { segments, value, max } = scaleOf(after(count));
-  expect(segments).toHaveLength(2);
-  expect([segments[0]!.from < 0.25, segments[1]!.to, value]).toEqual([true, 1, max]);
+test.each([1, 30, 300])('after %i presses, Back and Step move the thumb on one scale', (count) => {
+  const player = after(count);
+  const story = new Story(player, 0, () => undefined);
+  const slider = sliderOf(player, story);
+  const { segments, value, max } = slider.scale;
+  expect([segments.length, segments[0]!.from < 0.61, value]).toEqual([
+    2,
+    true,
+    expect.closeTo(max),
+  ]);
+  const moves = walk(player, story, slider, 'back');
+  expect(Math.min(...moves.slice(0, 8)), 'the nearest steps').toBeGreaterThan(0.007);
+  expect(slider.scale.value).toBe(0);
+  walk(player, story, slider, 'forward');
+});
+
+test('after the story of the flush, each Back visibly moves the thumb of a phone', () => {
+  const player = new Player(memtable);
+  const story = new Story(player, 0, () => undefined);
+  for (const action of [FLUSH, { do: 'get', key: 'eel' }] as const) player.act(action);
+  settle(player);
+  const moves = walk(player, story, sliderOf(player, story), 'back');
+  expect(Math.min(...moves) * 104).toBeGreaterThan(1.5);
+});
+
+test('Back moves the thumb left even if it restores another run', () => {
+  const player = new Player(narrated);
+  let count = 2;
+  const story = new Story(player, 3, () => ({ click: () => player.actInstead([write(count++)]) }));
+  const slider = sliderOf(player, story);
+  while (story.awaitsPress || story.canGoForward) {
+    story.forward();
+    void slider.scale;
+    settle(player);
+  }
+  expect(walk(player, story, slider, 'back').length).toBeGreaterThan(9);
+});
+
+test('a release opens a compressed action, and leaves the open one alone', () => {
+  const player = after(3);
+  const slider = sliderOf(player);
+  const { scale } = slider;
+  const edge = Math.round(scale.segments[0]!.from * scale.max);
+  scale.move(edge + 100, 'drag');
+  slider.release(edge + 100);
+  expect(slider.scale).toBe(scale);
+  scale.move(edge - 100, 'drag');
+  slider.release(edge - 100);
+  expect(captionText(player.caption)).toBe('end 5');
+  expect(slider.scale.segments.at(-1)!.steps).toContain(player.step);
 });
 
 test('a drag reaches earlier actions, the prompt, and every step and detail, in order', () => {
@@ -54,7 +119,7 @@ test('a press shows the step of its segment, and a drag by events shows every ev
   const player = after(1);
   const scale = scaleOf(player);
   const cursors = Array.from({ length: 101 }, (_, at) => {
-    scale.move(at * 10, 'drag by events');
+    scale.move((at * scale.max) / 100, 'drag by events');
     return player.cursor;
   });
   expect(new Set(cursors).size).toBe(player.length + 1);
@@ -70,26 +135,28 @@ test('a press on the first segment returns to the action’s first step, even a 
   });
   player.act(write(2));
   settle(player);
-  scaleOf(player).move(900, 'press');
+  const scale = scaleOf(player);
+  scale.move(0.9 * scale.max, 'press');
   expect(captionText(player.caption)).toBe('detail');
 });
 
 test('the empty segment at the prompt begins the story', () => {
   const player = new Player(narrated);
   const story = new Story(player, 1, () => ({ click: () => player.act(write(2)) }));
-  const scale = new StepScale(player, story);
-  expect([scale.segments, scale.value < 250]).toEqual([[], true]);
-  scale.move(scale.value + 10, 'drag');
+  const scale = scaleOf(player, story);
+  expect([scale.segments, scale.value < scale.max / 3]).toEqual([[], true]);
+  scale.move(scale.value + scale.max / 100, 'drag');
   expect(settle(player)).toBe(PROMPT);
-  scale.move(600, 'drag');
+  scale.move(0.6 * scale.max, 'drag');
   expect(settle(player)).toBe('begin 2');
 });
 
 test('the empty segment gives way to the steps, even if the press only plays the script', () => {
   const player = new Player(narrated);
-  const scale = new StepScale(player, new Story(player, 1, () => ({ click: () => player.play() })));
-  scale.move(600, 'drag');
-  expect([settle(player), scale.isStale]).toEqual(['begin 1', true]);
+  const slider = sliderOf(player, new Story(player, 1, () => ({ click: () => player.play() })));
+  const { scale } = slider;
+  scale.move(0.6 * scale.max, 'drag');
+  expect([settle(player), slider.scale.segments.length]).toEqual(['begin 1', 2]);
 });
 
 test('a step keeps its place after Back has returned to it from a later press', () => {
@@ -103,7 +170,7 @@ test('a step keeps its place after Back has returned to it from a later press', 
     settle(player);
   }
   const { value, segments, max } = scaleOf(player);
-  expect(value).toBe(segments[1]!.to * max);
+  expect(value).toBeCloseTo(segments[1]!.to * max);
 });
 
 test('a drag rests inside a continuous step', () => {
