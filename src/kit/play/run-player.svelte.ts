@@ -139,7 +139,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
       this.#remark?.caption ??
       this.#restingPhrase ??
       (this.#isPrompting ? this.#prompt : this.#step?.caption) ??
-      this.captionAt(this.#isBeforeActions ? 0 : this.#cursor),
+      (this.#isBeforeActions ? this.#opening : this.captionAt(this.#cursor)),
   );
   readonly #ended = $derived.by(() => whyEnded(this.#rules, this.#run, this.#cursor, this.#state));
   readonly #buttons = $derived.by(() => {
@@ -289,7 +289,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     let step = isPast ? position : this.#narration.before(position);
     // Playback passes over details, so those of an unfinished step may still lie ahead.
     if (isStep && isInside && !position.isDetail)
-      while (step?.isDetail && (this.#isPartway || step.end > this.#cursor))
+      while (step?.isDetail && (this.#isPartway || step.end >= this.#cursor))
         step = this.#narration.before(step);
     return step && step.end >= this.start ? step : undefined;
   }
@@ -627,6 +627,13 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   get #isBeforeActions(): boolean {
     const createdAt = this.#run.spans[0]?.first ?? this.length;
     return this.#narrated === 'cursor' && this.#cursor === createdAt;
+  }
+
+  /** Any run that has no action yet shows the same picture as a figure that opens there. */
+  get #opening(): Caption {
+    return this.#cursor === this.openedAt && this.scenario.prompt
+      ? this.#prompt
+      : this.captionAt(0);
   }
 
   get #prompt(): Caption {

@@ -88,7 +88,7 @@ export class Story {
   }
   get isPastPrompt(): boolean {
     const { step, cursor, openedAt } = this.#player;
-    return cursor > openedAt || (!!step && this.#followsPrompt(step));
+    return cursor > openedAt || (cursor === openedAt && !!step && this.#followsPrompt(step));
   }
   /** True if Back has restored the run on display, which a press had replaced. */
   get isRestored(): boolean {

@@ -32,6 +32,8 @@ export type Opening =
   { readonly action: number } | { readonly end: number; readonly share: number };
 
 export const PHONE_LINE_PX = 130;
+/** The prompt stands a little after the step that ends there, so that Step to it moves the thumb. */
+export const PROMPT = 0.06;
 /** A narrower line, as on a phone, has only the current name. */
 const NAMES_PX_MIN = 210;
 const LETTER_PX = 5.6;
@@ -71,13 +73,12 @@ export function slotsOf(player: AnyPlayer, opening: Opening, linePx: number): Sl
   const share = isPress
     ? opening.share * (wanted / COMPRESSED_STEPS)
     : Math.min(wanted / (wanted + played.length || 1), 1 - namesShare(played, linePx));
-  const slots = place(
-    actions,
-    actions.map(({ action }, nth) =>
-      action === open ? 1 - share : (share * (weights[nth] as number)) / (compressed || 1),
-    ),
+  const room = !isPress && player.hasPrompt && player.openedAt === length ? 1 - PROMPT : 1;
+  const widths = weights.map(
+    (weight, nth) =>
+      room * (actions[nth]?.action === open ? 1 - share : (share * weight) / (compressed || 1)),
   );
-  return slots.filter(({ from, to }) => from < to);
+  return place(actions, widths).filter(({ from, to }) => from < to);
 }
 
 /** Returns a segment for each step that playback shows. In the open action, it fits the step's name. */

@@ -6,6 +6,7 @@ import type { AnyPlayer } from '../play/player.svelte.ts';
 import { isSameStep, type Step } from '../play/steps.ts';
 import {
   type Opening,
+  PROMPT,
   type Segment,
   type Slot,
   type Span,
@@ -32,8 +33,6 @@ export interface Scale {
 export const VALUES = 100_000;
 /** A drag that is this close to the end of a continuous step shows that end. */
 const SNAP = 0.05;
-/** The prompt stands a little after the step that ends there, so that Step to it moves the thumb. */
-const PROMPT = 0.06;
 
 export function eventScale(player: Playback): Scale {
   return {
@@ -115,9 +114,9 @@ export class StepScale implements Scale {
     else if (value === 0) player.seek(player.start);
     else if (segment) this.#moveIn(segment, slot, partOf(segment, value), gesture);
     else if (slot) player.seek(slot.end);
-    else if (this.#press) {
-      player.seek(Math.min(this.#press.first, player.length));
-      if (partOf(this.#press, value) > SNAP) this.#stepper.forward();
+    else {
+      player.seek(Math.min(this.#press?.first ?? Infinity, player.length));
+      if (this.#press && partOf(this.#press, value) > SNAP) this.#stepper.forward();
     }
   }
 
@@ -136,7 +135,7 @@ export class StepScale implements Scale {
       // In a compressed action, the position must stay in the action that a release would open.
       const count = (isOpen ? Math.round : Math.ceil)(part * steps.length);
       const stop = steps[count - 1] ?? player.stepsOf(slot.action)[(steps[0] as Step).index - 1];
-      if (stop && stop.end >= player.start) player.showStep(stop);
+      if (stop && (count > 0 || stop.end > player.start)) player.showStep(stop);
       else player.seek(first);
     }
   }

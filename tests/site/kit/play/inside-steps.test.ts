@@ -5,7 +5,7 @@ import { replication } from '../../../../src/chapters/distribution/replication/s
 import { FLUSH, memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
-import { narrated, settle, useFrames, watch, write } from './played.ts';
+import { narrated, PROMPT, settle, useFrames, watch, write } from './played.ts';
 
 useFrames();
 
@@ -116,4 +116,11 @@ test('a link cannot set a time beyond the next event', async () => {
   await player.open(`${player.share('f')}.t999999999`);
   expect(player.refusal).toBeUndefined();
   expect(player.nowTicks).toBeLessThanOrEqual(player.entries[player.cursor]!.timeTicks);
+});
+
+test('before its first action, a linked run describes the picture that the figure opens on', () => {
+  const scenario = { ...narrated, script: [], poster: undefined, opening: 'Nothing exists yet.' };
+  const player = new Player(scenario);
+  player.visit({ ...player.run.history, actions: [write(2)] }, player.openedAt);
+  expect(textOf(player)).toBe(PROMPT);
 });

@@ -139,10 +139,16 @@ test('Play makes the suggested press at the prompt, and replays it at the end', 
   expect(player.run.history.actions).toEqual([write(3), write(2)]);
 });
 
-test('Step stops at the premise of a prediction until it is answered', () => {
+test('Step stops at the premise of a prediction while the reader can answer it', () => {
   const { player, press } = figureOf(1);
   let isOpen = true;
-  const cue = { history: scriptOf(narrated), steps: [], cursor: 8, isPremise: () => isOpen };
+  const cue = {
+    history: scriptOf(narrated),
+    steps: [],
+    cursor: 8,
+    isPremise: () => true,
+    isAsked: () => isOpen,
+  };
   player.showCue(cue, false);
   expect(press('forward')[0]).toMatchInlineSnapshot(
     `"The next step would answer the prediction in the text. Make your choice first."`,
