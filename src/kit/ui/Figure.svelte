@@ -196,7 +196,7 @@ const slider = new Slider(player, story, () => ({
 const { countsEvents } = $derived(slider);
 $effect(() => slider.noteShown(slider.scale.value));
 const current = $derived.by(() => {
-  const step = countsEvents ? player.step : player.currentStep;
+  const step = countsEvents && player.isMoving ? player.step : player.currentStep;
   if (!step) return undefined;
   const played = player.stepsOf(step.action).filter(({ isDetail }) => !isDetail);
   const nth = played.findIndex(({ index }) => index >= step.index);

@@ -42,7 +42,8 @@ const NAME_PX_MIN = 32;
 const NAME_GAP_PX = 6;
 /** The compressed actions are at most as wide as this many open steps. */
 const COMPRESSED_STEPS = 3;
-/** Names may take more of the line, up to this share. */
+/** Names may take more of the line: up to the first share for wider gaps, and the second to fit. */
+const OPEN_SHARE = 0.75;
 const OPEN_SHARE_MAX = 0.88;
 /** Narrating takes time, so a more distant action is assumed to have a typical number of steps. */
 const COUNTED_DISTANCE_MAX = 5;
@@ -70,9 +71,11 @@ export function slotsOf(player: AnyPlayer, opening: Opening, linePx: number): Sl
   const compressed = sum(weights);
   const played = isPress ? [] : player.stepsOf(open).filter(({ isDetail }) => !isDetail);
   const wanted = Math.min(2 * compressed, COMPRESSED_STEPS);
+  const named = namesShare(played, linePx);
+  const openShare = Math.max(named, Math.min(1.5 * named, OPEN_SHARE));
   const share = isPress
     ? opening.share * (wanted / COMPRESSED_STEPS)
-    : Math.min(wanted / (wanted + played.length || 1), 1 - namesShare(played, linePx));
+    : Math.min(wanted / (wanted + played.length || 1), 1 - openShare);
   const room = !isPress && player.hasPrompt && player.openedAt === length ? 1 - PROMPT : 1;
   const widths = weights.map(
     (weight, nth) =>
