@@ -1,12 +1,9 @@
 <script lang="ts">
 // The client, the store and the page cache, and the record and the reply that travel between them.
-// A traveling copy is placed between two elements that are at rest, so it fits any key and width.
-import { easeCubicInOut, interpolateObject } from 'd3';
-import type { Attachment } from 'svelte/attachments';
 import Laptop from '../../../kit/draw/Laptop.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { ramp } from '../../../kit/draw/ramp.ts';
-import { magnificationOf } from '../../../kit/ui/magnification.ts';
+import { type Trip, travel } from '../../../kit/draw/travel.svelte.ts';
 import { short, visible } from '../../../kit/worlds/lsm/words.ts';
 import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
 import { AT } from './journey.ts';
@@ -26,51 +23,28 @@ interface Props {
 }
 let { append, position, next, power, target }: Props = $props();
 
-let root = $state() as HTMLElement;
-let widthPx = $state(0);
+/** The positions between which each motion happens. */
+const SPANS = {
+  send: [0, 0.65],
+  frame: [0.65, 0.95],
+  sum: [AT.framed + 0.05, AT.checksummed - 0.1],
+  write: [AT.checksummed, AT.written - 0.05],
+  gray: [AT.written, AT.written + 0.3],
+  lift: [AT.written, AT.written + 0.1],
+  sync: [AT.written, AT.synced - 0.15],
+  land: [AT.synced - 0.15, AT.synced],
+  confirm: [AT.synced, AT.synced + 0.45],
+  reply: [AT.synced + 0.5, AT.acknowledged],
+  receive: [AT.acknowledged - 0.15, AT.acknowledged - 0.05],
+} as const;
+const [[, SENT], [, CONFIRMED]] = [SPANS.send, SPANS.confirm];
+
 let [client, buffer, cache]: (HTMLElement | undefined)[] = $state([]);
 
-/** Returns the completed part of the motion between two positions. */
-const phase = (from: number, to: number): number => ramp(position, [from, to]);
+/** Returns the completed part of a motion. */
+const phase = (span: readonly number[]): number => ramp(position, span);
 const isBetween = (from: number, to: number): boolean => from < position && position < to;
-
-function boxOf(element: HTMLElement): Record<'x' | 'y' | 'width' | 'height', number> {
-  const [{ x, y, width, height }, origin] = [element, root].map((one) =>
-    one.getBoundingClientRect(),
-  ) as [DOMRect, DOMRect];
-  const zoom = magnificationOf(root);
-  return {
-    x: (x - origin.x) / zoom,
-    y: (y - origin.y) / zoom,
-    width: width / zoom,
-    height: height / zoom,
-  };
-}
-
-/**
- * The two ends are measured once, because measuring on each frame would force a second layout. A
- * copy that keeps the size of its destination needs no layout at all.
- */
-function travel(
-  from: HTMLElement | undefined,
-  to: HTMLElement | undefined,
-  span: [number, number],
-  resizes = false,
-): Attachment<HTMLElement> {
-  return ({ style }) => {
-    if (!from || !to || widthPx === 0) return;
-    const end = boxOf(to);
-    const boxAt = interpolateObject(boxOf(from), end);
-    $effect(() => {
-      const box = boxAt(easeCubicInOut(phase(...span)));
-      const { width, height } = resizes ? box : end;
-      const [x, y] = [box.x + (box.width - width) / 2, box.y + (box.height - height) / 2];
-      style.transform = `translate(${x}px, ${y}px)`;
-      style.width = `${width}px`;
-      style.height = `${height}px`;
-    });
-  };
-}
+const along = (trip: Trip) => travel(() => position, trip);
 
 /** A longer call is shown without its value. */
 const CALL_LENGTH_MAX = 10;
@@ -88,7 +62,7 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
   {/if}
 {/snippet}
 
-<div class={['path', { idle: !append && !power }]} bind:this={root} bind:clientWidth={widthPx}>
+<div class={['path', { idle: !append && !power }]}>
   <div class="client" bind:this={client}>
     <Laptop
       name="Client"
@@ -101,9 +75,9 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
     <Medium kind="memory" name="Store" note="its own buffer" part="store" isOff={power === 'off'} />
     <div class="rest" bind:this={buffer}>
       {@render record(
-        position >= 0.65 && position <= AT.checksummed,
-        phase(0.65, 0.95),
-        phase(1.05, 1.9),
+        position >= SENT && position <= AT.checksummed,
+        phase(SPANS.frame),
+        phase(SPANS.sum),
       )}
     </div>
   </div>
@@ -115,38 +89,38 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
       part="cache"
       isOff={power === 'off'}
     />
-    <div class="rest" style:filter="grayscale({phase(3, 3.3)})" bind:this={cache}>
+    <div class="rest" style:filter="grayscale({phase(SPANS.gray)})" bind:this={cache}>
       {@render record(position >= AT.written)}
     </div>
   </div>
   {#if append && !power}
-    {#if isBetween(0, 0.65)}
-      {const payload = $derived(
-        buffer?.querySelector<HTMLElement>('[data-part="payload"]') ?? undefined,
-      )}
-      <div class="moving" {@attach travel(client, payload, [0, 0.65])}>
+    {#if isBetween(0, SENT)}
+      {const payload = $derived(buffer?.querySelector('[data-part="payload"]') ?? undefined)}
+      <div {@attach along({ from: client, to: payload, span: SPANS.send })}>
         {@render record(true, null, 0)}
       </div>
     {:else if isBetween(AT.checksummed, AT.written)}
-      <div class="moving" {@attach travel(buffer, cache, [2, 2.95])}>
+      <div {@attach along({ from: buffer, to: cache, span: SPANS.write })}>
         {@render record(true)}
       </div>
     {:else if isBetween(AT.written, AT.synced)}
       <div
-        class="moving shape ui-center ui-mono"
+        class="copy shape ui-center ui-mono"
         data-concept="volatile"
-        style:opacity={phase(3, 3.1) - phase(3.85, 4)}
-        {@attach travel(cache, target, [3, 3.85], true)}
+        style:opacity={phase(SPANS.lift) - phase(SPANS.land)}
+        {@attach along({ from: cache, to: target, span: SPANS.sync, resizes: true })}
       >
         {#each append.record.operation as text}<b>{visible(text ?? '')}</b>{/each}
       </div>
-    {:else if isBetween(AT.synced, 4.45)}
-      <div class="moving ui-center" {@attach travel(cache, buffer, [4, 4.45])}>
+    {:else if isBetween(AT.synced, CONFIRMED)}
+      <div class="ui-center" {@attach along({ from: cache, to: buffer, span: SPANS.confirm })}>
         <b class="shape reply" data-concept="durable">synced</b>
       </div>
-    {:else if position >= 4.45 && !isAnswered}
-      <div class="moving ui-center" {@attach travel(buffer, client, [4.5, 5])}>
-        <b class="shape reply" data-concept="committed" style:opacity={1 - phase(4.85, 4.95)}>OK</b>
+    {:else if position >= CONFIRMED && !isAnswered}
+      <div class="ui-center" {@attach along({ from: buffer, to: client, span: SPANS.reply })}>
+        <b class="shape reply" data-concept="committed" style:opacity={1 - phase(SPANS.receive)}>
+          OK
+        </b>
       </div>
     {/if}
   {/if}
@@ -217,17 +191,7 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
   visibility: hidden;
 }
 
-.moving {
-  position: absolute;
-  z-index: 2;
-  top: 0;
-  left: 0;
-  contain: size layout;
-  will-change: transform;
-  pointer-events: none;
-}
-
-.moving.shape {
+.copy.shape {
   justify-items: center;
   overflow: hidden;
   font-size: var(--text-ui);
