@@ -5,8 +5,8 @@ import Figure from '../../../ui/Figure.svelte';
 import { type Costs, costsOf, type QueryState } from '../../../worlds/sql/query/projection.ts';
 import { QUERIES, type QueryName } from '../../../worlds/sql/query/queries.ts';
 import type { QueryScenario } from '../../../worlds/sql/query/scenario.ts';
+import { travel } from '../../travel.svelte.ts';
 import Statement from '../Statement.svelte';
-import { animateMove } from './move.ts';
 import Operator from './Operator.svelte';
 import Result from './Result.svelte';
 import SourceTable from './SourceTable.svelte';
@@ -42,7 +42,7 @@ function countOf(now: QueryState, query: QueryName, cost: keyof Costs): number |
     {const { text, joinMethod } = $derived(QUERIES[now.query])}
     <div
       class={['query', { joins: joinMethod, chained: now.operators.length > 1 }]}
-      {@attach animateMove(now.move)}
+      {@attach now.move && travel(() => player.leg?.progress, now.move)}
     >
       <div class="text" data-part="text">
         <Statement {text} highlight={now.active && CLAUSES[now.active].exec(text)?.[0]} />

@@ -15,7 +15,7 @@ let { now }: { now: QueryState } = $props();
     <ol>
       {#each now.result as row, position (position)}
         {const part = $derived(`result-${position}`)}
-        <li class={{ moved: now.move?.to === part }} data-part={part}>
+        <li class={{ moved: now.move?.part === part }} data-part={part}>
           {#each row as value, column (column)}<span>{value}</span>{/each}
         </li>
       {/each}

@@ -34,8 +34,8 @@ export interface QueryState {
   readonly current: Readonly<Partial<Record<TableName, number>>>;
   /** The part of the plan that acted last. */
   readonly active: OperatorKind | 'scan' | undefined;
-  /** The parts of the drawing between which a row has just moved. */
-  readonly move: { readonly from?: string | undefined; readonly to: string } | undefined;
+  /** The part of the drawing that has just received a row, and the part that the row has left. */
+  readonly move: { readonly from: string; readonly part: string } | undefined;
   readonly verdicts: readonly boolean[];
   readonly isStopped: boolean;
   readonly sorted: readonly NamedRow[];
@@ -105,7 +105,7 @@ export function project(state: QueryState, { event }: Recorded<QueryEvent>): Que
       return group(state, event.groups);
     case 'query.build': {
       const id = state.current.customers;
-      const move = { from: `customers-${id}`, to: `held-${id}` };
+      const move = { from: `customers-${id}`, part: `held-${id}` };
       return { ...update(state, 'join'), buckets: event.buckets, move };
     }
     case 'query.pair':
@@ -113,7 +113,7 @@ export function project(state: QueryState, { event }: Recorded<QueryEvent>): Que
     case 'query.result': {
       const last = state.operators.at(-1)!.kind;
       const from = last === 'group' ? `held-${event.row[0]}` : sourceOf(last, event.row[0]);
-      const move = { from, to: `result-${state.result.length}` };
+      const move = { from, part: `result-${state.result.length}` };
       return { ...state, active: last, result: [...state.result, event.row], move };
     }
     case 'query.end': {
@@ -140,7 +140,7 @@ function pass(state: QueryState, to: number, row: NamedRow): QueryState {
   const from = sender ? sourceOf(sender.kind, row.id) : `orders-${state.current.orders}`;
   const received = update(state, kind, { row, receivedCount: receivedCount + 1 });
   const added = sender?.kind === 'join' ? [{ ...row, id: state.current.orders! }] : [];
-  return { ...received, joined: [...state.joined, ...added], move: { from, to: `${kind}-row` } };
+  return { ...received, joined: [...state.joined, ...added], move: { from, part: `${kind}-row` } };
 }
 
 function sort(state: QueryState, sorted: readonly NamedRow[]): QueryState {
@@ -151,7 +151,7 @@ function sort(state: QueryState, sorted: readonly NamedRow[]): QueryState {
     ...update(state, 'sort', { isDiscarded: id !== undefined && !holds(sorted) }),
     sorted,
     heldMax: Math.max(state.heldMax, sorted.length),
-    move: isNew ? { from: 'sort-row', to: `held-${id}` } : undefined,
+    move: isNew ? { from: 'sort-row', part: `held-${id}` } : undefined,
   };
 }
 
@@ -167,7 +167,7 @@ function group(state: QueryState, held: readonly Group[]): QueryState {
     groups: state.groups.toSpliced(changed, 1, { key, sum, terms }),
     currentGroup: key,
     heldMax: held.length,
-    move: { from: 'group-row', to: `sum-${key}` },
+    move: { from: 'group-row', part: `sum-${key}` },
   };
 }
 

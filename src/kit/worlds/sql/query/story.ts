@@ -1,6 +1,7 @@
 // The narration of a query. Playback describes the first order and then runs the others under one
 // sentence, whereas Step visits each order.
 
+import type { Recorded } from '../../../engine.ts';
 import type { Descriptions } from '../../../events/description.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../play/steps.ts';
 import { plural } from '../../../ui/format.ts';
@@ -27,6 +28,8 @@ interface Story {
   row(journey: Journey): string;
   /** Describes all orders after the first. */
   readonly rest: string;
+  /** Set if those orders have too many legs to follow in the time of that sentence. */
+  readonly restMs?: number;
   /** Describes what an operator returns once the scan has ended. */
   readonly output?: string;
   result(state: QueryState): string;
@@ -126,6 +129,7 @@ const STORIES: Record<QueryName, Story> = {
     row: ({ id, customerId, name }) =>
       `The loop compares order ${id} with all ${CUSTOMER_COUNT} customers. Only ${name} has the ID ${customerId}.`,
     rest: 'The loop goes through the whole list again for each of the other orders.',
+    restMs: 4500,
     result: ({ pairs, result }) =>
       `The nested loop tried all ${pairs.length} pairs, ${ORDER_COUNT} orders times ${CUSTOMER_COUNT} customers, to find ${result.length} matches.`,
   },
@@ -177,16 +181,24 @@ export function narrate(passage: QueryPassage): StepDrafts {
   const [first, ...others] = rowSteps(passage, story);
   const last = others.pop()!;
   const kinds = passage.after.operators.map(({ kind }) => kind);
+  const legs = passage.entries.filter(isLeg);
   return [
     { caption: story.plan, at: passage.find('query.plan'), focus: kinds },
-    built && { caption: story.build!, until: built, focus: 'memory', code: built },
+    built && { caption: story.build!, until: built, legs, focus: 'memory', code: built },
     first,
     ...others.map((step) => ({ ...step, isDetail: true })),
-    { ...last, caption: story.rest, focus: kinds },
+    {
+      ...last,
+      caption: story.rest,
+      legs,
+      focus: kinds,
+      ...(story.restMs && { motionMs: story.restMs }),
+    },
     story.output !== undefined && {
       caption: story.output,
       from: drained,
       until: passage.end - 1,
+      legs,
       focus: 'result',
       code: { name: 'query.output', at: passage.find('query.result') },
     },
@@ -196,6 +208,13 @@ export function narrate(passage: QueryPassage): StepDrafts {
       code: (!drained && passage.find('query.stop')) || 'summary',
     },
   ];
+}
+
+/** An event that only leads to a row's next move is drawn together with that move. */
+function isLeg({ event }: Recorded<QueryEvent>): boolean {
+  if (event.type === 'query.filter') return !event.passes;
+  if (event.type === 'query.pair') return !event.isMatch;
+  return !['query.plan', 'query.read', 'query.drained'].includes(event.type);
 }
 
 /** Returns a step for each order that the scan reads. */
@@ -211,6 +230,7 @@ function rowSteps(passage: QueryPassage, story: Story): StepDraft[] {
     return {
       caption: story.row({ id, customerId, name, total, before, after }),
       until,
+      legs: own.entries.filter(isLeg),
       focus: `orders-${id}`,
       code: own.find(story.code, ({ event }) => event.type !== 'query.pair' || event.isMatch),
     };
