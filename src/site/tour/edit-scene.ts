@@ -23,7 +23,7 @@ export function removeSync(write: Write): Scene {
           caption:
             'The edited store skips the sync, and acknowledges the write as durable. Reads find the write, so nothing looks wrong to the client.',
           focus: 'client',
-          motionMs: 400,
+          legs: passage.all('store.write.acknowledge'),
         },
       ],
       restart: (passage) => [

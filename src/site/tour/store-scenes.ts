@@ -8,7 +8,7 @@ import { DURABLE, LOST } from '../../kit/play/concepts.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import { sentence } from '../../kit/play/sentence.ts';
 import type { StepDraft, StepDrafts } from '../../kit/play/steps.ts';
-import type { LsmPassage } from '../../kit/worlds/lsm/background-story.ts';
+import { type LsmPassage, tableLegs } from '../../kit/worlds/lsm/background-story.ts';
 import { type LsmScenario, storageLab } from '../../kit/worlds/lsm/scenario.ts';
 import { allPlaces, type LsmState, type Place, partOf } from '../../kit/worlds/lsm/state.ts';
 import { word } from '../../kit/worlds/lsm/words.ts';
@@ -80,7 +80,7 @@ export function appendStep(passage: LsmPassage): StepDraft {
     caption: sentence`The store appends ${writeText(passage.action as Write)} to a file, its log. The record is not on the disk yet, only in the operating system’s page cache.`,
     from: passage.find('client.write'),
     until: passage.find('wal.append'),
-    motionMs: 500,
+    legs: passage.all('wal.append'),
     focus: copiesIn('log', passage.after),
   };
 }
@@ -109,7 +109,7 @@ export function loseWrite(): Scene {
           caption:
             'The store keeps a copy in memory, and acknowledges the write without waiting for the disk. The client now believes that the write is safe.',
           focus: 'client',
-          motionMs: 400,
+          legs: passage.all('store.write.acknowledge'),
         },
       ],
       restart: (passage) => [
@@ -134,9 +134,9 @@ export function syncWrite(write: Write): Scene {
         appendStep(passage),
         {
           name: 'Sync',
-          caption: sentence`The store syncs the log while the client waits. The record is now ${DURABLE}.`,
+          caption: sentence`The store syncs the log while the client waits, which makes the record ${DURABLE}.`,
           at: passage.all('file.durable').at(-1),
-          motionMs: 0,
+          legs: passage.all('file.durable').slice(-1),
           focus: copiesIn('log', passage.after),
         },
         {
@@ -144,7 +144,7 @@ export function syncWrite(write: Write): Scene {
           caption:
             'The store updates its memory and acknowledges the write only after the sync. Because the log is written first, it is called a write-ahead log.',
           focus: 'client',
-          motionMs: 400,
+          legs: passage.all('store.write.acknowledge'),
         },
       ],
     },
@@ -164,6 +164,7 @@ export function recoverWrite(write: Write): Scene {
           caption: 'On restart, the store reads its log and repeats each write. This is recovery.',
           from: passage.find('memtable.insert'),
           until: passage.all('memtable.insert').at(-1),
+          legs: passage.all('memtable.insert'),
         },
         {
           name: 'Result',
@@ -197,12 +198,18 @@ export function sortWrite(write: Write): Scene {
     presses: [{ label: 'Finish the put, then search', actionsOf: () => [] }],
     steps: {
       put: (passage) => [
-        { name: 'Log', caption: prompt, at: passage.all('file.durable').at(-1) },
+        {
+          name: 'Log',
+          phrase: 'The store logs the write',
+          caption: prompt,
+          at: passage.all('file.durable').at(-1),
+          legs: [passage.find('wal.append'), passage.all('file.durable').at(-1)],
+        },
         {
           name: 'Insert',
           caption: sentence`The store inserts ${word(write.key)} into the memtable, its copy in memory, in key order. Some entries have towers of links that jump over others.`,
+          legs: passage.all('memtable.insert'),
           at: passage.find('memtable.insert'),
-          motionMs: 0,
           focus: copiesIn('memtable', passage.after),
         },
       ],
@@ -218,6 +225,7 @@ export function flushWrite(write: Write): Scene {
       caption: 'The store writes the entries to the table in key order, and syncs the file.',
       from: passage.find('memtable.freeze'),
       until: passage.find('file.durable', ({ event }) => event.file.endsWith('.sst')),
+      legs: tableLegs(passage),
       focus: passage.after.tables.map((table) => partOf(table)),
     },
     {

@@ -250,7 +250,7 @@ describe('the narration', () => {
     expect(sentences(put('Ada'))).toMatchInlineSnapshot(`
       [
         "The store appends Ada to the log, as a record of 35 bytes. The record is volatile until a sync.",
-        "The store syncs the log. The record is now durable, so it would survive a power cut.",
+        "The store syncs the log to make the record durable, so that it survives a power cut.",
         "The store inserts Ada into the skip list, in key order. Its tower of links gets a random height, here 3.",
         "The store acknowledges the put. Select an entry to see its versions and bytes.",
       ]

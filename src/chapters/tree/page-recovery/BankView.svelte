@@ -5,7 +5,7 @@ import PageBox from '../../../kit/draw/sqlite/PageBox.svelte';
 import PageMap from '../../../kit/draw/sqlite/PageMap.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import type { journal } from './scenario.ts';
-import { AMOUNT, BALANCES, type Slot, shownRange, TOTAL } from './state.ts';
+import { AMOUNT, BALANCES, copiesBetween, type Slot, shownRange, TOTAL } from './state.ts';
 import { dollars } from './story.ts';
 
 let { player }: { player: PlayerOf<typeof journal> } = $props();
@@ -83,7 +83,6 @@ function noteOf({ page, status, isCommit }: Partial<Slot>, place: string): strin
       <PageBox
         number={page?.number}
         place={place === 'log' ? 'journal' : place}
-        version={String(page?.rows)}
         concept={isTorn && fate !== 'lost' ? 'corrupt' : fate}
         note={noteOf(slot, place)}
         part="{place}-{from + index}"
@@ -112,6 +111,7 @@ function noteOf({ page, status, isCommit }: Partial<Slot>, place: string): strin
 
 <PageMap
   {player}
+  {copiesBetween}
   memoryNote="buffer pool"
   diskNote={mode === 'OFF' ? 'no journal' : `synchronous = ${synchronous}`}
   isOff={phase === 'off'}

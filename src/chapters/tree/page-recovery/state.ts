@@ -202,6 +202,34 @@ export function slotOf({
   return (file === 'log' ? files.log.slots : files.database)[slot ?? -1];
 }
 
+/** The places from which each place receives pages, most likely first. */
+const SOURCES = { cache: ['log', 'database'], log: ['cache'], database: ['log', 'cache'] } as const;
+
+/** Returns the names of the slots that have received a page, and of an identical page elsewhere. */
+export function copiesBetween(
+  before: BankState,
+  after: BankState,
+): { part: string; from: string }[] {
+  const [old, now] = [versionsOf(before), versionsOf(after)];
+  return (['cache', 'log', 'database'] as const).flatMap((place) =>
+    now[place].flatMap((version, index) => {
+      if (!version || version === old[place][index]) return [];
+      const source = SOURCES[place].find((one) => old[one].includes(version));
+      if (!source) return [];
+      return { part: `${place}-${index}`, from: `${source}-${old[source].lastIndexOf(version)}` };
+    }),
+  );
+}
+
+function versionsOf({ memory, files }: BankState) {
+  const versionOf = (page?: Page) => page && `${page.number} ${page.rows}`;
+  return {
+    cache: memory.map(versionOf),
+    log: files.log.slots.map(({ page }) => versionOf(page)),
+    database: files.database.map(({ page }) => versionOf(page)),
+  };
+}
+
 /** The slots of a journal or log that fit across the drawing. */
 const SLOTS_SHOWN = 4;
 

@@ -11,6 +11,7 @@ import {
   BALANCES,
   type BankEvent,
   type BankState,
+  copiesBetween,
   type Survivors,
   slotOf,
   TOTAL,
@@ -166,7 +167,21 @@ function auditText({ audit, response }: BankState): string {
   }[outcome];
 }
 
+/** Returns the phrase of a step whose sentence is true only after the pages that it copies first. */
+function phraseOf(event: BankEvent): string | undefined {
+  if (event.type === 'bank.audit') return 'SQLite completes the recovery';
+  if (event.type === 'bank.end') return 'SQLite writes the remaining pages';
+  const isSync = event.type === 'bank.call' && event.op === 'sync' && event.file === 'database';
+  return isSync ? 'SQLite writes and syncs the database file' : undefined;
+}
+
 export function narrate(press: Passage<Action, BankState, BankEvent>): StepDrafts {
+  const copies = press.entries.filter(
+    (at) =>
+      at.event.type !== 'bank.restart' &&
+      copiesBetween(press.stateBefore(at), press.stateAfter(at)).length > 0,
+  );
+  let [reached, playedTo] = [press.first, press.first];
   return press.entries.map((at) => {
     const { event } = at;
     const isLast = at === press.entries.at(-1);
@@ -174,12 +189,19 @@ export function narrate(press: Passage<Action, BankState, BankEvent>): StepDraft
       event.type === 'bank.call' && event.slot !== undefined && !slotOf(event)?.page;
     if (isFragment && !isLast) return undefined;
     const state = press.stateAfter(at);
-    const caption = press.describe(at);
+    const isDetail = !isLast && !isDecisive(event, state);
+    const start = isDetail ? reached : playedTo;
+    const own = copies.filter(({ index }) => start <= index && index <= at.index);
+    reached = at.index + 1;
+    if (!isDetail) playedTo = reached;
     return {
-      caption,
+      caption: press.describe(at),
+      phrase: own.some((copy) => copy !== at) ? phraseOf(event) : undefined,
       at,
+      // The sentence of a write describes the files after it, so its pages travel together.
+      legs: event.type === 'bank.call' && own.includes(at) ? [at] : own,
       focus: focusOf(event, state),
-      isDetail: !isLast && !isDecisive(event, state),
+      isDetail,
     };
   });
 }

@@ -11,7 +11,14 @@ import { SuggestedValue } from '../../../kit/ui/suggested-value.svelte.ts';
 import { actingInOrder } from '../../../kit/worlds/sqlite/in-order.ts';
 import { suggestionAfter } from './histories.ts';
 import { KEY_MAX, largeTree, pageTree } from './scenario.ts';
-import { CACHE_PAGES, CACHED_SHOWN, LARGE_ROWS, readCountOf, SAMPLE_LOOKUPS } from './state.ts';
+import {
+  CACHE_PAGES,
+  CACHED_SHOWN,
+  copiesBetween,
+  LARGE_ROWS,
+  readCountOf,
+  SAMPLE_LOOKUPS,
+} from './state.ts';
 import TreeView from './TreeView.svelte';
 
 interface Props {
@@ -103,6 +110,7 @@ const memoryNote = $derived.by(() => {
   {#snippet stage()}
     <PageMap
       {player}
+      {copiesBetween}
       {client}
       {memory}
       {memoryNote}

@@ -150,3 +150,14 @@ export function project(state: PagesState, { event }: Recorded<PagesEvent>): Pag
 export function readCountOf({ visits, insertion }: PagesState): number {
   return visits.filter(({ isRead }) => isRead).length + (insertion?.read.length ?? 0);
 }
+
+/** Returns the names of the pages that have entered the cache, and of their places in the file. */
+export function copiesBetween(
+  before: PagesState,
+  after: PagesState,
+): { part: string; from: string }[] {
+  const stored = before.levels.flatMap(({ pages }) => pages.map(({ number }) => number));
+  return after.cached
+    .filter((page) => stored.includes(page) && !before.cached.includes(page))
+    .map((page) => ({ part: `cached-${page}`, from: `page-${page}` }));
+}

@@ -61,9 +61,10 @@ export function narrate(press: Press): StepDrafts {
     press.stepAt('pages.open', 'level-0'),
     press.stepAt('pages.sample', 'memory'),
     ...press.all('pages.visit').map((entry) => {
-      const { page, next } = entry.event;
+      const { page, next, isRead } = entry.event;
       const parts = next ? [`bound-${next.low}`, `bound-${next.high}`] : [`page-${page}`];
-      return { ...press.stepAt(entry, [...parts, `cached-${page}`])!, from: entry };
+      const legs = isRead ? [entry] : [];
+      return { ...press.stepAt(entry, [...parts, `cached-${page}`])!, from: entry, legs };
     }),
     press.stepAt('pages.result', isFound ? `key-${request?.key}` : `page-${visits.at(-1)?.page}`),
     ...(inserted ? narrateInsertion(press, inserted) : []),
@@ -71,7 +72,7 @@ export function narrate(press: Press): StepDrafts {
 }
 
 function narrateInsertion({ before, after }: Press, at: Recorded<Insertion>): StepDraft[] {
-  const { written, newLeaves, moved } = at.event;
+  const { read, written, newLeaves, moved } = at.event;
   const { levels, request } = after;
   const cost = `The insert wrote ${plural(written.length, 'page')} of the tree.`;
   if (written.length === 1)
@@ -86,7 +87,8 @@ function narrateInsertion({ before, after }: Press, at: Recorded<Insertion>): St
     newLeaves.length > 0
       ? newLeaves.map((page) => `page-${page}`)
       : [request?.key, ...moved].map((key) => `key-${key}`);
-  const leaves = { caption: leavesText(at.event, before.levels.length === 1), at, focus };
+  const caption = leavesText(at.event, before.levels.length === 1);
+  const leaves = { caption, at, legs: read.length > 0 ? [at] : [], focus };
   if (levels.length > before.levels.length) {
     const cause =
       levels.length > 2

@@ -7,7 +7,7 @@ import { hueOf, lengthOf } from './layout.ts';
 
 interface Props {
   entry: Entry;
-  /** The kind of place, for an entry that travels (travel.ts). */
+  /** The kind of place that holds the entry. */
   kind?: string;
   part?: string;
   isStripe?: boolean;

@@ -32,7 +32,9 @@ function exchangeOf(state: LsmState): [request: string, readonly Entry[], respon
 <p data-part="client">
   <b>Client</b>
   <span>{request}</span>
-  {#each entries as entry (entry.sequence)}<Card {entry} kind="client" />{/each}
+  {#each entries as entry (entry.sequence)}
+    <Card {entry} kind="client" part="{now.write ? 'client' : 'result'}-{entry.sequence}" />
+  {/each}
   <b class={{ 'ui-good': now.write?.isAcknowledged, 'ui-bad': now.lost.length > 0 }}>{response}</b>
 </p>
 

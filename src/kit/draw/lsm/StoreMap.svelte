@@ -2,7 +2,7 @@
 // A whole store: its client, its memtables in memory, and its logs, tables and manifest on disk.
 // A file's entries are in memory too, in the page cache, until a sync moves them to the disk.
 // Selecting a place or an entry opens its details. `--store-height` sets the drawing's height.
-import { tick, untrack } from 'svelte';
+import { tick } from 'svelte';
 import { tablesText } from '../../events/store.ts';
 import type { PlayerOf } from '../../play/player.svelte.ts';
 import { capitalize, cssPercent, grouped } from '../../ui/format.ts';
@@ -12,6 +12,7 @@ import type { LsmScenario } from '../../worlds/lsm/scenario.ts';
 import {
   type Entry,
   isUnsynced,
+  type LsmState,
   liveTables,
   nameOf,
   newestSequences,
@@ -22,6 +23,7 @@ import {
 } from '../../worlds/lsm/state.ts';
 import { entriesText, looksUnsorted } from '../../worlds/lsm/words.ts';
 import Medium from '../Medium.svelte';
+import { travel } from '../travel.svelte.ts';
 import Card from './Card.svelte';
 import ClientRow from './ClientRow.svelte';
 import KeySearch from './KeySearch.svelte';
@@ -29,7 +31,7 @@ import { labeled, rangesOf, tablesOf, tableWidths, widthsOf } from './layout.ts'
 import RangeBars from './RangeBars.svelte';
 import type { Selection } from './selection.ts';
 import Towers from './Towers.svelte';
-import { Travel } from './travel.ts';
+import { tripsBetween, vacated } from './trips.ts';
 
 interface Props {
   player: PlayerOf<LsmScenario>;
@@ -64,7 +66,6 @@ const NOTES = {
 } as const;
 const CONCEPTS = { unsynced: 'volatile', synced: 'durable', live: 'durable', obsolete: 'lost' };
 
-let root: HTMLElement;
 /** The button that regains the focus when the details close. */
 let opener: HTMLElement | undefined;
 let widthPx = $state(640);
@@ -72,6 +73,17 @@ let selection: Selection | undefined = $state.raw();
 
 const now = $derived(player.state);
 const { memtable, frozen, logs, tables, manifest, verdicts, request, write } = $derived(now);
+const before = $derived(player.leg?.before);
+/** The files whose entries are leaving their row. They stay in it, empty, until those have arrived. */
+const movedDown = $derived(
+  before?.tables.filter(({ number, level }) =>
+    tables.some((table) => table.number === number && table.level !== level),
+  ) ?? [],
+);
+const synced = $derived(
+  cachedIn(before ?? now).filter((file) => !cachedIn(now).map(nameOf).includes(nameOf(file))),
+);
+const left: readonly Place[] = $derived([...movedDown, ...synced]);
 const newest = $derived(newestSequences(now));
 const requested = $derived(request && 'key' in request ? request.key : undefined);
 const isSearched = $derived(
@@ -84,13 +96,17 @@ const levelCount = $derived(Math.max(levels, ...tables.map(({ level }) => level 
 const isPlain = $derived(levels <= 1);
 const hasRanges = $derived(!isPlain && (widthPx >= WIDE_PX || tables.length > 1));
 const rowPx = $derived(widthPx * (hasRanges ? 1 - RANGES_SHARE : 1) - MARGIN_PX);
-const rows = $derived(Array.from({ length: levelCount }, (_, level) => tablesOf(tables, level)));
+const rows = $derived(
+  Array.from({ length: levelCount }, (_, level) => tablesOf([...tables, ...movedDown], level)),
+);
 const rowWidths = $derived(
   isPlain ? rows.map((row) => widthsOf(row, rowPx)) : tableWidths(rows, rowPx),
 );
-const cached = $derived([...logs, ...tables].filter((file) => entriesOf(file, true).length > 0));
+const cached = $derived([...cachedIn(now), ...synced]);
 const cachePx = $derived(isPlain ? rowPx : widthPx * CACHE_SHARE);
-const bars = $derived(rangesOf(rows.flat().filter(({ status }) => status === 'live')));
+const bars = $derived(
+  rangesOf(rows.flat().filter((table) => table.status === 'live' && !left.includes(table))),
+);
 const cost = $derived(
   !isPlain && widthPx >= WIDE_PX && now.putBytes > 0
     ? ` · ${writeAmplification(now)} bytes written per byte put`
@@ -101,15 +117,6 @@ const memtableNote = $derived(
     ? `${widthPx >= WIDE_PX ? 'a skip list, ' : ''}capitals first`
     : 'a skip list',
 );
-
-const travel = new Travel();
-$effect(() => {
-  void [now, widthPx];
-  travel.update(
-    root,
-    untrack(() => player.t < 1),
-  );
-});
 
 // The details cover the drawing, so they close when it changes.
 $effect(() => {
@@ -148,6 +155,10 @@ function entriesOf(file: Place, isCache: boolean): Entry[] {
   return file.entries.filter((entry) => isUnsynced(file, entry) === isCache);
 }
 
+function cachedIn(state: LsmState): Place[] {
+  return [...state.logs, ...state.tables].filter((file) => entriesOf(file, true).length > 0);
+}
+
 function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
   const note = verdicts[partOf(place)] ?? statusOf(place);
   if (note !== 'live') return NOTES[note];
@@ -161,7 +172,8 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
 
 {#snippet entryIn(place: Place, entry: Entry, isStripe = false, kind: string = place.kind)}
   {const isHidden = $derived(entry.sequence < (newest.get(entry.key) ?? 0))}
-  <Card {entry} {kind} part={partOf(place, entry)} {isStripe} {isHidden} />
+  {const part = $derived(partOf(place, entry))}
+  <Card {entry} {kind} part={left.includes(place) ? vacated(part) : part} {isStripe} {isHidden} />
 {/snippet}
 
 {#snippet files(name: string, places: readonly Place[], widths: number[], level?: number)}
@@ -177,7 +189,8 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
         class={['file ui-pressable', place.kind, { dense: shown.size < entries.length }]}
         type="button"
         tabindex="-1"
-        data-part={partOf(place)}
+        inert={left.includes(place)}
+        data-part={left.includes(place) ? undefined : partOf(place)}
         data-concept={isCache ? 'volatile' : CONCEPTS[statusOf(place)]}
         data-verdict={verdicts[partOf(place)]}
         style:--room="{roomPx}px"
@@ -217,8 +230,8 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
   class={['store', { full: !isPlain }]}
   style:--ranges-width={cssPercent(RANGES_SHARE)}
   style:--cache-width={cssPercent(CACHE_SHARE)}
-  bind:this={root}
   bind:clientWidth={widthPx}
+  {@attach before && travel(() => player.leg?.progress, tripsBetween(before, now))}
 >
   <div class="parts" inert={selection !== undefined} {@attach rovingStop}>
     <ClientRow {now} />
@@ -462,6 +475,14 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
 
 .file:not([data-concept='durable']) {
   border-style: dashed;
+}
+
+.file[inert] {
+  border: 1px dotted var(--line-strong);
+
+  & > * {
+    visibility: hidden;
+  }
 }
 
 .file:is([data-concept='lost'], [data-verdict='range'], [data-verdict='filter']) .entries {

@@ -6,40 +6,30 @@ interface Props {
   number: number | undefined;
   /** `journal` also stands for a write-ahead log. */
   place: 'cache' | 'journal' | 'database';
-  /** Distinguishes the versions of a page, so that a copy flies in from an identical page. */
-  version?: string;
   /** Omitted for a clean page in memory. */
   concept?: 'durable' | 'volatile' | 'lost' | 'corrupt' | undefined;
   note?: string;
   part: string;
   children?: Snippet;
 }
-let { number, place, version = '', concept, note = '', part, children }: Props = $props();
+let { number, place, concept, note = '', part, children }: Props = $props();
 </script>
 
-{#key version}
-  <div
-    class="page-box"
-    data-in={place}
-    data-sequence="{number} {version}"
-    data-concept={concept}
-    data-part={part}
-  >
-    <p>
-      <b>
-        {#if number}<span
-            class={{ long: number > 9, crowded: note.length > 5 && place === 'journal' }}
-          >
-            Page
-          </span>
-          {number}{/if}
-      </b><span>{note}</span>
-    </p>
-    <div class={['body', { shape: concept === 'corrupt' }]} data-concept={concept}>
-      {@render children?.()}
-    </div>
+<div class="page-box" data-concept={concept} data-part={part}>
+  <p>
+    <b>
+      {#if number}<span
+          class={{ long: number > 9, crowded: note.length > 5 && place === 'journal' }}
+        >
+          Page
+        </span>
+        {number}{/if}
+    </b><span>{note}</span>
+  </p>
+  <div class={['body', { shape: concept === 'corrupt' }]} data-concept={concept}>
+    {@render children?.()}
   </div>
-{/key}
+</div>
 
 <style>
 .page-box {

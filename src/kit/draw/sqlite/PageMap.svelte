@@ -1,13 +1,15 @@
-<script lang="ts">
-// A database that stores pages: its client, the pages in its memory, and its files. A page flies in
+<script lang="ts" generics="S">
+// A database that stores pages: its client, the pages in its memory, and its files. A page travels
 // from the place that it was copied from.
-import { type Snippet, untrack } from 'svelte';
-import type { AnyPlayer } from '../../play/player.svelte.ts';
-import { Travel } from '../lsm/travel.ts';
+import type { Snippet } from 'svelte';
+import type { Between } from '../../play/run-player.svelte.ts';
 import Medium from '../Medium.svelte';
+import { type Trip, travel } from '../travel.svelte.ts';
 
 interface Props {
-  player: AnyPlayer;
+  player: { readonly state: S; readonly leg: Pick<Between<S>, 'before' | 'progress'> | undefined };
+  /** Returns the pages that were copied between two states. */
+  copiesBetween: (before: S, after: S) => readonly Trip[];
   client: Snippet;
   memory: Snippet;
   memoryNote: string;
@@ -15,20 +17,24 @@ interface Props {
   diskNote: string;
   isOff?: boolean;
 }
-let { player, client, memory, memoryNote, disk, diskNote, isOff = false }: Props = $props();
+let {
+  player,
+  copiesBetween,
+  client,
+  memory,
+  memoryNote,
+  disk,
+  diskNote,
+  isOff = false,
+}: Props = $props();
 
-let root: HTMLElement;
-const travel = new Travel();
-$effect(() => {
-  void player.state;
-  travel.update(
-    root,
-    untrack(() => player.t < 1),
-  );
-});
+const before = $derived(player.leg?.before);
 </script>
 
-<div class="pages ui-stack" bind:this={root}>
+<div
+  class="pages ui-stack"
+  {@attach before && travel(() => player.leg?.progress, copiesBetween(before, player.state))}
+>
   <p data-part="client"><b>Client</b>{@render client()}</p>
   <Medium kind="memory" note={memoryNote} {isOff} children={memory} />
   <Medium kind="disk" note={diskNote} children={disk} />

@@ -16,6 +16,15 @@ export type LsmPassage = Passage<LsmAction, LsmState, LsmEvent>;
 const tablePart = (number: number): string => partOf({ kind: 'table', number });
 const isTable = ({ event }: Recorded<{ file: string }>): boolean => event.file.endsWith('.sst');
 
+/** Returns the events at which a flush or a compaction visibly changes the store. */
+export function tableLegs({ entries }: LsmPassage): Recorded<LsmEvent>[] {
+  return entries.filter(({ event }) =>
+    event.type === 'file.append' || event.type === 'file.durable'
+      ? event.file.endsWith('.sst')
+      : event.type === 'memtable.freeze' || event.type === 'manifest.edit',
+  );
+}
+
 /** Divides a passage before each compaction. */
 export function splitAtCompactions(passage: LsmPassage): [LsmPassage, ...LsmPassage[]] {
   const starts = passage.all('compaction.begin').map(({ index }) => index);
@@ -58,14 +67,15 @@ export function flushSteps(passage: LsmPassage): StepDrafts {
       caption: sentence`The flush copies ${copied} to a new file, table ${table.number}, in key order. The file is still ${VOLATILE}.`,
       from: written,
       at: written,
+      legs: [written],
       code: keys.size < all ? 'versionDropped' : kept < all ? 'tombstoneDropped' : 'entriesCopied',
       focus,
     },
     synced && {
       name: 'Sync',
       caption: sentence`A sync makes table ${table.number} ${DURABLE}. It isn’t in the manifest, the list of tables, so recovery would still use the log.`,
-      from: synced,
       at: synced,
+      legs: [synced],
       code: passage.find('table.finish'),
       focus,
     },
@@ -100,7 +110,8 @@ export function flushSummary(passage: LsmPassage): StepDraft | undefined {
     ? `Memtable ${memtable} holds only deleted keys that no table has, so its flush writes no table.`
     : `${subject} flushes memtable ${memtable} to table ${table}, with the newest entry of each key.`;
   const code = isEmpty ? { name: 'tombstoneDropped', at: end } : (end ?? from);
-  return { name: 'Flush', caption, from, until: passage.end, code, focus: tablePart(table) };
+  const [legs, focus] = [tableLegs(passage.slice(from.index)), tablePart(table)];
+  return { name: 'Flush', caption, from, until: passage.end, legs, code, focus };
 }
 
 /** Divides a compaction's inputs into those that it picked and those already in its output level. */
@@ -133,7 +144,8 @@ export function compactionSummary(passage: LsmPassage): StepDraft {
   const outputs = passage.find('compaction.end')?.event.outputs ?? [];
   const focus = [...begun.event.inputs, ...outputs].map(tablePart);
   const code = passage.find('compaction.move') ?? begun;
-  return { name: 'Compact', caption: compactionText(passage), until: passage.end, focus, code };
+  const [caption, legs] = [compactionText(passage), tableLegs(passage)];
+  return { name: 'Compact', caption, until: passage.end, legs, focus, code };
 }
 
 /** Explains the inputs that the policy chose (engine/lsm/compaction/leveled.ts). */
@@ -164,6 +176,7 @@ export function choiceDetail(passage: LsmPassage): StepDraft {
 
 /** Returns a detail for each flush that a full memtable causes. */
 export function flushDetails(passage: LsmPassage): StepDraft[] {
+  const legs = tableLegs(passage);
   return passage.all('store.flush.end').map((end) => {
     const at = passage.find('client.write', ({ index }) => index > end.index)?.index ?? passage.end;
     const state = passage.stateAfter(end);
@@ -171,7 +184,7 @@ export function flushDetails(passage: LsmPassage): StepDraft[] {
     const caption = table
       ? `The memtable is full, so the store flushes ${entriesText(table.entries.length)} to table ${table.number}. Its key range overlaps ${tablesText(overlapping(state, table))}.`
       : 'The full memtable holds only deleted keys that no table has, so its flush writes no table.';
-    return { caption, at, code: end, focus: table && partOf(table), isDetail: true };
+    return { caption, at, legs, code: end, focus: table && partOf(table), isDetail: true };
   });
 }
 
@@ -194,6 +207,7 @@ export function compactionSteps(passage: LsmPassage): StepDrafts {
       caption: `The merge writes ${tablesText(outputs)} in key order. ${omitted}`,
       from: written[0],
       until: (edit && passage.all('file.durable').findLast(isTable)) ?? written.at(-1),
+      legs: summary.legs,
       code: edit ? mergeCode(passage) : 'tableWritten',
       focus,
     },

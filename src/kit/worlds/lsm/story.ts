@@ -18,6 +18,7 @@ import {
   freezeStep,
   type LsmPassage,
   splitAtCompactions,
+  tableLegs,
 } from './background-story.ts';
 import {
   allPlaces,
@@ -130,7 +131,7 @@ function summaries(passage: LsmPassage, stepsMax: number): StepDraft[] {
   const code = steps[stepsMax - 1]?.code;
   return [
     ...steps.slice(0, stepsMax - 1),
-    { name: 'Compact', caption, code, until: passage.end, focus: 'disk' },
+    { name: 'Compact', caption, code, until: passage.end, legs: tableLegs(passage), focus: 'disk' },
   ];
 }
 
@@ -151,16 +152,17 @@ function write(passage: LsmPassage): StepDrafts {
     caption: sentence`The store appends ${subject} to the log, as a record of ${size} bytes. The record is ${VOLATILE} until a sync.`,
     from: passage.find('client.write'),
     until: appended,
+    legs: [appended],
     code: appended,
-    motionMs: 500,
     focus: record,
   };
   const sync = isSyncing &&
     synced && {
       name: 'Sync',
-      caption: sentence`The store syncs the log. The record is now ${DURABLE}, so it would survive a power cut.`,
+      caption: sentence`The store syncs the log to make the record ${DURABLE}, so that it survives a power cut.`,
       from: synced,
       at: synced,
+      legs: [synced],
       code: 'wal.sync',
       focus: record,
     };
@@ -173,6 +175,7 @@ function write(passage: LsmPassage): StepDrafts {
     caption: sentence`The store inserts ${subject} into the skip list, ${order}. Its tower of links gets a random height, here ${inserted.event.height}.`,
     from: inserted,
     at: inserted,
+    legs: [inserted],
     code: 'tower',
     focus: partOf(memtable, entry),
   };
@@ -183,7 +186,14 @@ function write(passage: LsmPassage): StepDrafts {
     const caption = sentence`The store appends, inserts and acknowledges ${word(entry.key)} without a sync. The record is ${VOLATILE}: a power cut would lose it.`;
     return [
       freeze,
-      { ...append, caption, until: acknowledged, code: acknowledged, focus: [record, 'client'] },
+      {
+        ...append,
+        caption,
+        until: acknowledged,
+        legs: [acknowledged],
+        code: acknowledged,
+        focus: [record, 'client'],
+      },
       ...background,
     ];
   }
@@ -196,7 +206,14 @@ function write(passage: LsmPassage): StepDrafts {
   const caption = sentence`The store appends ${subject} to the log, syncs the log, and inserts the entry into the memtable.`;
   return [
     freeze,
-    { name: 'Write', caption, until: inserted, code: 'logged', focus: record },
+    {
+      name: 'Write',
+      caption,
+      until: inserted,
+      legs: [appended, synced, inserted],
+      code: 'logged',
+      focus: record,
+    },
     result,
     ...background,
   ];
@@ -255,7 +272,8 @@ function get(passage: LsmPassage, key: string): StepDrafts {
     return passed.length > 0 ? [{ name: `Level ${passed.at(-1)?.level}`, ...step }] : [];
   });
   const found = first.event.answer === 'put' ? 'a value' : 'a tombstone';
-  const value = passage.find('client.read')?.event.value;
+  const read = passage.find('client.read');
+  const value = read?.event.value;
   const blocks = passage.all('table.bloom').filter(({ event }) => event.verdict === 'maybe');
   const cost = `It searched ${blocks.length} of ${plural(tables.length, 'table')}.`;
   return [
@@ -274,13 +292,15 @@ function get(passage: LsmPassage, key: string): StepDrafts {
         value === null
           ? sentence`The get reports that ${word(key)} does not exist. ${cost}`
           : sentence`The get returns ${word(value, 60)}. ${cost}`,
+      legs: value === null ? [] : [read],
       code: 'store.get',
       focus: 'client',
     },
   ];
 }
 
-function scan({ after, end }: LsmPassage, from: string): StepDrafts {
+function scan(passage: LsmPassage, from: string): StepDrafts {
+  const { after, end } = passage;
   const { returned } = after;
   const places = readPlaces(after);
   const last = returned[SCAN_KEYS_MAX - 1]?.key;
@@ -295,7 +315,9 @@ function scan({ after, end }: LsmPassage, from: string): StepDrafts {
     {
       name: 'Merge',
       caption: sentence`A scan merges the memtable and ${plural(places.length - 1, 'table')} in key order, starting at ${word(from)}.`,
+      from: passage.find('client.scan'),
       until: end,
+      legs: passage.all('client.scan'),
       code: 'scanStart',
       focus: read,
     },
@@ -314,6 +336,7 @@ function many(passage: LsmPassage): StepDrafts {
     const summary = { ...compactionSummary(cycle), until, isDetail: nth > 0 };
     return [choiceDetail(cycle), summary, ...flushDetails(cycle)];
   });
+  const legs = [...passage.all('memtable.insert'), ...tableLegs(passage)];
   const counts = [
     plural(passage.all('client.write').length, 'write'),
     plural(passage.all('store.flush.end').length, 'flush', 'flushes'),
@@ -324,6 +347,7 @@ function many(passage: LsmPassage): StepDrafts {
       name: 'Write',
       caption: `The client sends ${MANY_WRITES} random writes.`,
       until: frozen?.index ?? writes.end,
+      legs,
       code: 'summary',
       focus: 'client',
     },
@@ -333,6 +357,7 @@ function many(passage: LsmPassage): StepDrafts {
       caption:
         'Whenever the memtable is full, the store flushes it to a new table in level 0. A narrow stripe is one entry.',
       until: writes.end,
+      legs,
       code: { name: 'memtableFull', at: frozen },
       focus: 'client',
     },
@@ -341,6 +366,7 @@ function many(passage: LsmPassage): StepDrafts {
       name: 'Repeat',
       caption: 'The cycle repeats: writes fill the memtable, and compactions move tables down.',
       until: passage.end,
+      legs,
       motionMs: 7000,
       code: passage.all('compaction.begin').at(-1),
       focus: 'client',
@@ -388,6 +414,7 @@ function recovery(passage: LsmPassage): StepDrafts {
       caption: sentence`Recovery rebuilds the memtable by replaying the log, in which ${writesText(memtable.entries)} survived.`,
       from: replayed[0],
       until: replayed.at(-1),
+      legs: replayed,
       code: 'replayed',
       focus: partOf(memtable),
     },
