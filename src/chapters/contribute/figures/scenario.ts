@@ -38,7 +38,14 @@ export const firstFlush = defineScenario<Store, Action, State>({
   narrate: (passage) => [
     passage.stepAt('memtable.insert', 'memory'),
     passage.stepAt('store.flush.begin', 'memory'),
-    passage.stepAt('store.flush.end', 'disk'),
+    passage.action.do === 'flush' && {
+      caption: 'The keys are now in a table on disk, so the store drops them from memory.',
+      phrase: 'The flush copies the keys to disk',
+      isContinuous: true,
+      motionMs: 1500,
+      code: passage.find('store.flush.end'),
+      focus: 'disk',
+    },
   ],
   buttons({ memory, disk }) {
     const key = KEYS[memory.length + disk.length];
