@@ -58,7 +58,8 @@ test.for(['forward', 'play'] as const)('after a detail, %s begins with the next 
 test('with reduced motion, playback has no legs', () => {
   const { player, step } = pressed();
   player.setReducedMotion(true);
-  player.playAction(step.action);
+  player.showStep(step);
+  player.play();
   watch(player, 100);
   expect([player.cursor, player.leg]).toEqual([step.end, undefined]);
 });
