@@ -63,3 +63,13 @@ test('with reduced motion, playback has no legs', () => {
   watch(player, 100);
   expect([player.cursor, player.leg]).toEqual([step.end, undefined]);
 });
+
+test('a link opens inside the same leg', async () => {
+  const { player, step, legs } = pressed();
+  for (const [nth, cursor] of legs.entries()) {
+    player.restInside(step, (nth + 0.5) / legs.length);
+    const opened = new Player(player.scenario);
+    await opened.open(player.share('figure'));
+    expect([opened.cursor, opened.leg?.progress]).toEqual([cursor, expect.closeTo(0.5)]);
+  }
+});
