@@ -75,7 +75,8 @@ test('an entry follows the slider in both directions', async ({ page }) => {
   await restInside(lab, 0, 0.3);
   const [entry, client] = [card(lab, 'unsynced'), card(lab, 'client')];
   const slider = lab.getByRole('slider');
-  const { x, y, width, height } = (await slider.boundingBox())!;
+  await slider.hover();
+  const { x, y, width, height } = (await lab.locator('.scrubber-line').boundingBox())!;
   const thumbPx = x + (width * Number(await slider.inputValue())) / 1000;
   await page.mouse.move(thumbPx, y + height / 2);
   await page.mouse.down();

@@ -1,6 +1,7 @@
 // The narration of the client's requests and of recovery. Flushes and compactions are narrated in
 // background-story.ts.
 
+import type { EventOf, Recorded } from '../../engine.ts';
 import { tablesText } from '../../events/store.ts';
 import type { Caption, CaptionSource } from '../../play/caption.ts';
 import { DURABLE, LOST, VOLATILE } from '../../play/concepts.ts';
@@ -139,7 +140,7 @@ function write(passage: LsmPassage): StepDrafts {
   const freeze = freezeStep(passage);
   const appended = passage.find('wal.append');
   if (!appended) return [freeze];
-  const { memtable, isSyncing } = passage.stateAfter(appended);
+  const { isSyncing } = passage.stateAfter(appended);
   const entry = passage.after.write!;
   const { log, size } = appended.event;
   const record = partOf({ kind: 'log', number: log }, entry);
@@ -166,36 +167,14 @@ function write(passage: LsmPassage): StepDrafts {
       code: 'wal.sync',
       focus: record,
     };
-  const order =
-    entry.value !== null && looksUnsorted(memtable.entries, entry)
-      ? 'where capitals sort first'
-      : 'in key order';
-  const insert = inserted && {
-    name: 'Insert',
-    caption: sentence`The store inserts ${subject} into the skip list, ${order}. Its tower of links gets a random height, here ${inserted.event.height}.`,
-    from: inserted,
-    at: inserted,
-    legs: [inserted],
-    code: 'tower',
-    focus: partOf(memtable, entry),
-  };
+  const insert = inserted && insertStep(passage.stateBefore(inserted), inserted, subject);
   const background = summaries(passage, 2);
   if (!acknowledged) return [freeze, append, sync, insert];
   if (!isSyncing) {
     // One quick step, so that a reader's power cut comes after the acknowledgment.
     const caption = sentence`The store appends, inserts and acknowledges ${word(entry.key)} without a sync. The record is ${VOLATILE}: a power cut would lose it.`;
-    return [
-      freeze,
-      {
-        ...append,
-        caption,
-        until: acknowledged,
-        legs: [acknowledged],
-        code: acknowledged,
-        focus: [record, 'client'],
-      },
-      ...background,
-    ];
+    const all = { until: acknowledged, legs: [acknowledged], code: acknowledged };
+    return [freeze, { ...append, ...all, caption, focus: [record, 'client'] }, ...background];
   }
   const result = {
     name: 'Reply',
@@ -204,19 +183,21 @@ function write(passage: LsmPassage): StepDrafts {
   };
   if (background.length === 0) return [freeze, append, sync, insert, result];
   const caption = sentence`The store appends ${subject} to the log, syncs the log, and inserts the entry into the memtable.`;
-  return [
-    freeze,
-    {
-      name: 'Write',
-      caption,
-      until: inserted,
-      legs: [appended, synced, inserted],
-      code: 'logged',
-      focus: record,
-    },
-    result,
-    ...background,
-  ];
+  const legs = [appended, synced, inserted];
+  const logged = { name: 'Write', caption, until: inserted, legs, code: 'logged', focus: record };
+  return [freeze, logged, result, ...background];
+}
+
+function insertStep(
+  { memtable, write }: LsmState,
+  at: Recorded<EventOf<'memtable.insert'>>,
+  subject: Caption,
+): StepDraft {
+  const isCapital = write!.value !== null && looksUnsorted(memtable.entries, write!);
+  const order = isCapital ? 'where capitals sort first' : 'in key order';
+  const caption = sentence`The store inserts ${subject} into the skip list, ${order}. Its tower of links gets a random height, here ${at.event.height}.`;
+  const focus = partOf(memtable, write);
+  return { name: 'Insert', caption, from: at, at, legs: [at], code: 'tower', focus };
 }
 
 function acknowledgment(state: LsmState): StepDraft {
