@@ -77,7 +77,8 @@ test('an entry follows the slider in both directions', async ({ page }) => {
   const slider = lab.getByRole('slider');
   await slider.hover();
   const { x, y, width, height } = (await lab.locator('.scrubber-line').boundingBox())!;
-  const thumbPx = x + (width * Number(await slider.inputValue())) / 1000;
+  const [value, max] = [await slider.inputValue(), await slider.getAttribute('max')];
+  const thumbPx = x + (width * Number(value)) / Number(max);
   await page.mouse.move(thumbPx, y + height / 2);
   await page.mouse.down();
   const distances: number[] = [];
