@@ -76,7 +76,7 @@ test('an entry follows the slider in both directions', async ({ page }) => {
   const [entry, client] = [card(lab, 'unsynced'), card(lab, 'client')];
   const slider = lab.getByRole('slider');
   await slider.hover();
-  const { x, y, width, height } = (await lab.locator('.scrubber-line').boundingBox())!;
+  const { x, y, width, height } = (await slider.boundingBox())!;
   const [value, max] = [await slider.inputValue(), await slider.getAttribute('max')];
   const thumbPx = x + (width * Number(value)) / Number(max);
   await page.mouse.move(thumbPx, y + height / 2);
