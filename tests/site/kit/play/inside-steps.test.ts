@@ -119,7 +119,12 @@ test('a link cannot set a time beyond the next event', async () => {
 });
 
 test('before its first action, a linked run describes the picture that the figure opens on', () => {
-  const scenario = { ...narrated, script: [], poster: undefined, opening: 'Nothing exists yet.' };
+  const scenario = {
+    ...narrated,
+    script: [],
+    poster: (entries: readonly unknown[]) => entries.length,
+    opening: 'Nothing exists yet.',
+  };
   const player = new Player(scenario);
   player.visit({ ...player.run.history, actions: [write(2)] }, player.openedAt);
   expect(textOf(player)).toBe(PROMPT);
