@@ -246,7 +246,7 @@ async function playSolution(): Promise<void> {
   }
 }
 
-/* On a phone, the goal, the map, the caption, the moves and the hint share one screen. */
+/* On a phone, the goal, the map, the caption, the moves, the hint and Step share one screen. */
 @container opening (width < 30rem) {
   .challenge.challenge :global(.figure[data-figure]) {
     --head-row: var(--target);
@@ -258,11 +258,11 @@ async function playSolution(): Promise<void> {
   }
 
   .challenge :global(.figure-stage) {
-    padding: var(--space-1) var(--space-2);
+    padding: 2px var(--space-2);
   }
 
   .challenge :global(.figure-actions) {
-    padding: 0 var(--space-2) var(--space-1);
+    padding: 0 var(--space-2) 2px;
   }
 }
 

@@ -109,6 +109,17 @@ p.ui-soft {
   line-height: 1.25;
 }
 
+@media (width < 30rem) and (height < 46rem) {
+  .hints {
+    min-height: var(--target);
+  }
+
+  .hints p {
+    font-size: var(--text-label);
+    line-height: 1.1;
+  }
+}
+
 .moves.moves .hints .action {
   flex: none;
   width: 3.5rem;

@@ -39,7 +39,7 @@ let { challenge, win, isGiven, onresult, onstartover }: Props = $props();
 }
 
 p {
-  padding-block: var(--space-1) var(--space-2);
+  padding-block: 2px var(--space-1);
   background: var(--right);
   font-family: var(--font-prose);
   font-size: 1.625rem;

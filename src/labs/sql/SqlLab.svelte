@@ -305,7 +305,7 @@ function showLinked(): void {
   transition: opacity 0s 0.15s;
 }
 
-/* The panels are stacked, so a caption below them would be out of sight. */
+/* The panels are stacked, so the caption and Step would be out of sight below them. */
 @media (width < 54rem) {
   .lab :global(.figure) {
     display: flex;
@@ -314,6 +314,25 @@ function showLinked(): void {
 
   .lab :global(:is(.figure-head, .figure-caption)) {
     order: -1;
+  }
+
+  /* The margins cancel out, but keep the pinned controls below the editor and its result. */
+  .lab :global(.figure-controls) {
+    position: sticky;
+    z-index: 4;
+    bottom: 0;
+    margin-top: 32rem;
+    background: var(--surface);
+  }
+
+  .lab :global(.figure-side > .figure-actions) {
+    margin-bottom: -32rem;
+  }
+}
+
+@media (width < 30rem) and (height < 46rem) {
+  .lab :global(.figure-question) {
+    display: none;
   }
 }
 

@@ -146,6 +146,29 @@ form {
   }
 }
 
+/* A phone has room for three rows. */
+@container figure (22rem < width < 30rem) {
+  form {
+    display: flex;
+    flex-wrap: wrap;
+  }
+
+  form > [data-primary],
+  .fields {
+    flex: 1 1 62%;
+    min-width: 0;
+  }
+
+  form > :is([data-primary], [data-do='cut']) {
+    order: -1;
+  }
+
+  form > :global(.action:not([data-primary])) {
+    min-width: var(--target);
+    font-size: var(--text-label);
+  }
+}
+
 @container figure (width > 38rem) {
   form {
     grid-template-areas:

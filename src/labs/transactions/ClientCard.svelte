@@ -79,11 +79,11 @@ b {
 }
 
 ol {
-  --gap: 2px var(--space-2);
+  --gap: 1px var(--space-2);
   align-content: start;
-  min-height: calc(var(--card-lines) * (1lh + 4px) + 7px);
-  max-height: calc(var(--card-lines-max, var(--card-lines)) * (1lh + 4px) + 7px);
-  padding: 4px;
+  min-height: calc(var(--card-lines) * (1lh + 3px) + 4px);
+  max-height: calc(var(--card-lines-max, var(--card-lines)) * (1lh + 3px) + 4px);
+  padding: 2px 4px;
   border-radius: 5px;
 }
 

@@ -161,7 +161,7 @@ function clearRefusal(): void {
 
 .controls,
 .controls > div {
-  gap: var(--space-1);
+  gap: 3px;
 }
 
 [inert] {
@@ -220,6 +220,15 @@ function clearRefusal(): void {
 
   .fields :global(.ui-note) {
     display: none;
+  }
+
+  .operations {
+    display: flex;
+  }
+
+  .operations > .action.action {
+    min-width: var(--target);
+    font-size: var(--text-label);
   }
 }
 

@@ -208,12 +208,17 @@ function replay(isolation: Isolation): void {
     }
 
     .figure .figure-stage {
-      --store-height: 22.5rem;
-      padding: 2px 6px 0;
+      --store-height: clamp(22.1rem, 100svh - 19.4rem, 22.5rem);
+      padding: 0 6px;
+    }
+
+    .figure .figure-caption {
+      font-size: var(--text-ui);
+      line-height: 1.25;
     }
 
     .figure-side > .figure-actions {
-      padding: 0 6px 3px;
+      padding: 0 6px 2px;
     }
   }
 }

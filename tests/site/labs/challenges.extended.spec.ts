@@ -100,7 +100,7 @@ test('a win is saved, and its link replays it without counting as a win', {
 
 for (const [size, use] of Object.entries({
   desktop: { viewport: { width: 1440, height: 790 } },
-  phone: { viewport: { width: 390, height: 700 }, hasTouch: true, isMobile: true },
+  phone: { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true },
 }))
   test.describe(size, { tag: '@long' }, () => {
     test.use(use);

@@ -1,6 +1,7 @@
 // Every lab shows its main action on arrival, and that action's result without scrolling.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { SHORT_PHONE } from '../../support/browser/devices.ts';
 
 interface Lab {
   readonly path: string;
@@ -38,8 +39,7 @@ const LABS: readonly Lab[] = [
   },
 ];
 
-const PHONE = { width: 390, height: 700 };
-const SIZES = [{ width: 1440, height: 790 }, { width: 1280, height: 650 }, PHONE];
+const SIZES = [{ width: 1440, height: 790 }, { width: 1280, height: 650 }, SHORT_PHONE];
 
 async function arrive(page: Page, path: string): Promise<Locator> {
   await page.goto(path);
@@ -56,7 +56,7 @@ async function expectOnFirstScreen(part: Locator): Promise<void> {
 
 for (const viewport of SIZES) {
   test.describe(`at ${viewport.width} x ${viewport.height}`, () => {
-    test.use({ viewport, hasTouch: viewport === PHONE });
+    test.use({ viewport, hasTouch: viewport === SHORT_PHONE });
 
     for (const { path, action, result, text } of LABS) {
       test(`${path} shows its main action and the result`, async ({ page }) => {

@@ -5,6 +5,7 @@ import {
   captionOf,
   moment,
   openElsewhere,
+  openTools,
   press,
   share,
   startFigure,
@@ -36,10 +37,21 @@ async function type(lab: Locator, who: string, text: string): Promise<void> {
   await lab.getByRole('button', { name: 'Run', exact: true }).click();
 }
 
+test('a phone shows Step together with the caption and the result', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('lab/sql/');
+  const lab = await startFigure(page, 'sql-lab');
+  await captionOf(lab).evaluate((caption) => caption.scrollIntoView());
+  const step = lab.getByRole('button', { name: 'Step forward' });
+  for (const part of [captionOf(lab), lab.locator('[data-panel="Result"]'), step])
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+  await expect((await openTools(lab)).getByRole('button', { name: 'Next event' })).toBeInViewport();
+});
+
 for (const [width, height] of [
   [1440, 790],
   [1280, 650],
-  [390, 700],
+  [390, 664],
 ] as const)
   test(`at ${width} × ${height}, the first screen has the slow query and its result`, {
     tag: '@long',

@@ -129,7 +129,7 @@ test('quick input is never dropped, markup stays text, and long text is refused'
 for (const [width, height] of [
   [1440, 790],
   [1280, 650],
-  [390, 700],
+  [390, 664],
 ] as const)
   test(`200 keys fit ${width} × ${height}, without moving the controls`, async ({ page }) => {
     await page.setViewportSize({ width, height });

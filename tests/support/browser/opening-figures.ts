@@ -1,8 +1,9 @@
-// The limits on the first figure of a chapter or a challenge: it fits the first screen of a laptop
+// The limits on the first figure of a chapter, a challenge or a lab: it fits the first screen of a laptop
 // and one screen of a phone, and a chapter's figure has few controls.
 
 import { expect, type Locator, type Page } from '@playwright/test';
 import { allChapters } from '../../../src/site/contents.ts';
+import { SHORT_PHONE } from './devices.ts';
 
 const CONTROLS_MAX = 3;
 const CONTROLS_MAX_OF: Record<string, number> = {
@@ -12,15 +13,18 @@ const CONTROLS_MAX_OF: Record<string, number> = {
   'durability/log-bytes/': 5,
 };
 const LAPTOP = { width: 1440, height: 790 };
-const PHONE = { width: 390, height: 700 };
+/** These drawings need a window of 700 px. */
+const PHONE_HEIGHT_OF: Record<string, number> = { 'tree/table/': 700, 'tree/read-path/': 700 };
+/** The SQL lab and the live cluster pin their playback controls instead, which their specs check. */
+const OTHER_PAGES = /^(challenges\/.+|lab\/(storage|transactions|world)\/|memory\/typescript\/)$/;
 
 export const CHAPTERS = new Set(allChapters.map(({ slug }) => `${slug}/`));
 
-/** Does nothing unless the page is a chapter or a challenge. Call it before the figure is used. */
+/** Does nothing unless the page is a chapter or one of OTHER_PAGES. Call it before any press. */
 export async function checkOpeningFigure(page: Page, path: string): Promise<void> {
-  if (!CHAPTERS.has(path) && !/^challenges\/.+/.test(path)) return;
+  if (!CHAPTERS.has(path) && !OTHER_PAGES.test(path)) return;
   const size = page.viewportSize()!;
-  const figure = page.locator('.opening-figure .figure').first();
+  const figure = page.locator('[data-figure]').first();
   const soft = expect.configure({ soft: true });
 
   await page.setViewportSize(LAPTOP);
@@ -28,16 +32,17 @@ export async function checkOpeningFigure(page: Page, path: string): Promise<void
   await page.evaluate(() => new Promise(requestAnimationFrame));
   await page.evaluate(() => scrollTo(0, 0)); // a figure in the margin moves with the reader
   await soft
-    .poll(async () => (await extentOf(figure)).bottomPx, 'a laptop shows the figure on arrival')
+    .poll(() => bottomOf(figure), 'a laptop shows the figure on arrival')
     .toBeLessThanOrEqual(LAPTOP.height);
 
   soft(await overflowingControls(figure), 'the controls fit their column').toEqual([]);
 
-  await page.setViewportSize(PHONE);
+  const height = PHONE_HEIGHT_OF[path] ?? SHORT_PHONE.height;
+  await page.setViewportSize({ ...SHORT_PHONE, height });
   const header = await page.locator('header.header').boundingBox();
   await soft
-    .poll(async () => (await extentOf(figure)).heightPx, 'the figure fits a phone')
-    .toBeLessThanOrEqual(PHONE.height - header!.height);
+    .poll(() => heightFromDrawing(figure), 'a phone shows the drawing, the caption and Step')
+    .toBeLessThanOrEqual(height - header!.height);
 
   if (CHAPTERS.has(path)) {
     const controls = await controlsOf(figure);
@@ -48,16 +53,22 @@ export async function checkOpeningFigure(page: Page, path: string): Promise<void
   await page.setViewportSize(size);
 }
 
-/** Measures the drawing, the caption and the actions together, from the top of the page. */
-function extentOf(figure: Locator): Promise<{ bottomPx: number; heightPx: number }> {
+function heightFromDrawing(figure: Locator): Promise<number> {
+  return figure.evaluate(
+    (root) =>
+      root.getBoundingClientRect().bottom -
+      root.querySelector('.figure-stage')!.getBoundingClientRect().top,
+  );
+}
+
+/** Returns where the drawing, the caption and the actions end, from the top of the page. */
+function bottomOf(figure: Locator): Promise<number> {
   return figure.evaluate((root) => {
     const parts = root.querySelectorAll('.figure-stage, .figure-caption, .figure-actions > *');
     const boxes = [...parts]
       .filter((part) => part.checkVisibility())
       .map((part) => part.getBoundingClientRect());
-    const bottom = Math.max(...boxes.map((box) => box.bottom));
-    const top = Math.min(...boxes.map((box) => box.top));
-    return { bottomPx: bottom + scrollY, heightPx: bottom - top };
+    return Math.max(...boxes.map((box) => box.bottom)) + scrollY;
   });
 }
 

@@ -89,8 +89,13 @@ li {
     grid-template-columns: minmax(0, 1fr);
   }
 
+  ol {
+    padding-block: var(--space-1);
+    line-height: 1.25;
+  }
+
   .port ol {
-    min-height: calc(3lh + 2 * var(--space-2));
+    min-height: calc(3lh + 2 * var(--space-1));
   }
 
   .port li:not(.lit) {

@@ -21,7 +21,7 @@ const status = $derived(finding === undefined ? 'pending' : finding.holds ? 'hol
 
 <div class="stage ui-stack">
   <Lanes {now} onreorder={(order) => showWith(player, { order })} />
-  <div class="ui-stack result">
+  <div class={['ui-stack', { result: !hasWard }]}>
     <div class="rule" data-rule={status} data-part="rule">
       <p class="ui-spread">
         <b>Rule: {exampleOf(plan.story).rule}</b>
