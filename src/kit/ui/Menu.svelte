@@ -72,10 +72,14 @@ $effect(() =>
   }),
 );
 
-/** Moves the panel above its machine if it would end below the window or the playback controls. */
+/** Moves the panel above its machine if it would end below the window, a pinned caption or Step. */
 function keepInView(): void {
   panel.style.marginTop = '';
-  const controls = panel.closest('.figure')?.querySelector('.figure-controls');
+  const below =
+    panel.closest('.figure')?.querySelectorAll('.figure-caption, .figure-controls') ?? [];
+  const controls = [...below].find(
+    (one) => one.matches('.figure-controls') || getComputedStyle(one).position === 'sticky',
+  );
   const limit = Math.min(innerHeight, controls?.getBoundingClientRect().top ?? Infinity);
   const { bottom, height } = panel.getBoundingClientRect();
   const end = (machine()?.getBoundingClientRect().top ?? 0) - GAP_PX;

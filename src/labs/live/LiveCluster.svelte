@@ -23,6 +23,7 @@ import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import { moneyIn } from '../../kit/worlds/database/state.ts';
 import Lazy, { preload } from '../../kit/ui/Lazy.svelte';
 import { LivePlayer } from '../../kit/play/live-player.svelte.ts';
+import { isEmbedded } from '../../kit/page/keep-run.svelte.ts';
 import { clearLink, figureOfLink, reveal } from '../../kit/page/link-figure.ts';
 import IncidentLayout from './incidents/IncidentLayout.svelte';
 import { INCIDENTS } from './incidents/incidents.ts';
@@ -148,6 +149,15 @@ async function zoomOut(): Promise<void> {
 
 const act = (...chosen: DatabaseAction[]): void => void player.act(...chosen);
 
+/** Where the actions are pinned over the map (live.css), a press also uncovers the map. */
+function actOnMap(...chosen: DatabaseAction[]): void {
+  act(...chosen);
+  const { position } = getComputedStyle(root.querySelector('.live-actions') as Element);
+  if (position !== 'sticky' || isEmbedded()) return;
+  const behavior = player.isStill ? 'instant' : 'smooth';
+  root.querySelector('.live-map')?.scrollIntoView({ block: 'nearest', behavior });
+}
+
 function branchName({ history }: LiveMoment): string {
   const last = history.actions.at(-1);
   return last ? actionName(last.action) : 'no faults';
@@ -199,7 +209,7 @@ function branchName({ history }: LiveMoment): string {
             <b>{total === undefined ? '–' : `$${total}`}</b>
             <span>after {commits.toLocaleString('en')} commits</span>
           </p>
-          <LiveActions state={database} {setup} {act} />
+          <LiveActions state={database} {setup} act={actOnMap} />
         {/if}
         <div class="live-map">
           {#key setup}

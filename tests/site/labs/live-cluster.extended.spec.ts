@@ -7,6 +7,7 @@ import { drawDatabase } from '../../../engine/sim/database/database-plan.ts';
 import { linkOf } from '../../../scripts/sim/story.ts';
 import type { LivePlayer } from '../../../src/kit/play/live-player.svelte.ts';
 import type { DatabaseSource } from '../../../src/labs/live/run/database-source.svelte.ts';
+import { SHORT_PHONE } from '../../support/browser/devices.ts';
 import { press } from '../../support/browser/figure.ts';
 import { overflowPx, start, violations, watchForTrouble } from '../../support/browser/pages.ts';
 import { mentioning } from '../../support/captions.ts';
@@ -38,15 +39,33 @@ const advance = (figure: Locator, ms: number) =>
   }, ms * 1_000);
 
 test('on a phone, nothing covers a coordinator’s menu', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 700 });
+  await page.setViewportSize(SHORT_PHONE);
   const figure = await open(page);
   await page.evaluate(() => scrollTo(0, 0));
   await button(figure, /^Coordinator A/).dispatchEvent('click');
   const menu = (await figure.locator('.menu').boundingBox())!;
-  const controls = (await figure.locator('.figure-controls').boundingBox())!;
-  expect(menu.y + menu.height).toBeLessThan(controls.y);
+  expect(menu.y + menu.height).toBeLessThan((await caption(figure).boundingBox())!.y);
   await figure.locator('.menu').getByRole('button', { name: 'Close' }).click({ trial: true });
   expect(await page.evaluate(() => scrollY)).toBe(0);
+});
+
+test('on a phone, killing the leader shows every server, and the button stays', async ({
+  page,
+}) => {
+  await page.setViewportSize(SHORT_PHONE);
+  const figure = await open(page);
+  await page.evaluate(() => scrollTo(0, 0));
+  const kill = button(figure, 'Kill the leader');
+  const before = (await kill.boundingBox())!;
+  await page.mouse.click(before.x + 20, before.y + 20);
+  await expect(button(figure, 'Coordinator A, off')).toBeVisible();
+  for (const part of [figure.locator('.machine-map'), caption(figure), button(figure, 'Rewind')])
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+  const map = (await figure.locator('.machine-map').boundingBox())!;
+  expect(map.y).toBeGreaterThan((await page.locator('header.header').boundingBox())!.height - 1);
+  const storage = (await figure.locator('.machine-map .storage').boundingBox())!;
+  expect(storage.y + storage.height).toBeLessThanOrEqual((await caption(figure).boundingBox())!.y);
+  expect(Math.abs((await kill.boundingBox())!.y - before.y)).toBeLessThanOrEqual(1);
 });
 
 test('the leader is killed, another takes over, and the total stays', { tag: '@phone' }, async ({
