@@ -4,9 +4,12 @@
 //     arena --judge(made)--> check(made) --> verdict, and progress saved under `id`
 //     arena --changed()----> the verdict is cleared, because it applied to an earlier attempt
 //
+// A verdict that would appear outside the window is pinned to its edge until the next press, so the
+// page never scrolls under the pointer.
+//
 // The styles are in src/site/styles/blocks.css. To add an exercise, see
 // content/docs/contribute/exercises.mdx.
-import { onMount, type Snippet, setContext } from 'svelte';
+import { onMount, type Snippet, setContext, tick } from 'svelte';
 import type { Caption } from '../play/caption.ts';
 import Prose from '../ui/Prose.svelte';
 import { type Check, type Verdict } from './check.ts';
@@ -42,6 +45,10 @@ const kept = $derived(progress.of(id));
 let verdict: Verdict | undefined = $state.raw();
 let section: HTMLElement;
 let verdictElement: HTMLElement;
+/** The target of the reader's last press in the exercise. */
+let pressed: Element | undefined;
+/** The least distance from the verdict to the bottom of the window, while it is pinned. */
+let pinPx: number | undefined = $state();
 const shown = $derived(verdict ?? before(kept.solved));
 
 // svelte-ignore state_referenced_locally (an id never changes)
@@ -53,10 +60,32 @@ onMount(() => progress.load());
 export function judge(made: Made, counts = true): void {
   verdict = check(made);
   if (counts && verdict.verdict !== 'open') progress.attempt(id, verdict.verdict === 'right');
+  // A figure is judged after each of its actions, and a `layout` reveals its own results.
+  if (!layout && pressed && (verdict.verdict !== 'open' || !pressed.closest('.figure'))) void pin();
+}
+
+/** Pins a verdict that is out of view, above the pressed control if it would cover that. */
+async function pin(): Promise<void> {
+  pinPx = undefined;
+  await tick();
+  const { top, bottom } = verdictElement.getBoundingClientRect();
+  if (top >= (document.querySelector('header')?.offsetHeight ?? 0) && bottom <= innerHeight) return;
+  pinPx = 0;
+  await tick();
+  const own = verdictElement.getBoundingClientRect();
+  const box = pressed?.closest('button, input, label')?.getBoundingClientRect();
+  if (box && box.left < own.right && box.top < own.bottom && box.bottom > own.top)
+    pinPx = own.bottom - box.top + 4;
+}
+
+function notePress({ target }: Event): void {
+  pressed = target as Element;
+  if (!verdictElement.contains(pressed)) pinPx = undefined; // a tap must not reach what it covers
 }
 
 /** Shows a status message in place of a verdict. With no argument, restores the initial text. */
 export function wait(message?: string): void {
+  pinPx = undefined;
   verdict = message === undefined ? undefined : { verdict: 'open', message };
 }
 
@@ -88,14 +117,29 @@ function dayText(day: string): string {
 {/snippet}
 
 {#snippet status()}
-  <p class="verdict" data-verdict={shown.verdict} role="status" bind:this={verdictElement}>
+  <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions (any key also releases it) -->
+  <p
+    class={['verdict', { pinned: pinPx !== undefined }]}
+    data-verdict={shown.verdict}
+    role="status"
+    style:bottom="{pinPx ?? 0}px"
+    onclick={() => (pinPx = undefined)}
+    bind:this={verdictElement}
+  >
     <Prose text={shown.message} />
   </p>
 {/snippet}
 
 {#snippet help()}<Hints {id} {hints} {solution} />{/snippet}
 
-<section class="exercise" data-exercise={id} aria-labelledby="{uid}-title" bind:this={section}>
+<section
+  class="exercise"
+  data-exercise={id}
+  aria-labelledby="{uid}-title"
+  onpointerdowncapture={notePress}
+  onkeydowncapture={notePress}
+  bind:this={section}
+>
   <p class="block-label">
     <Prose text={label} />{#if kept.solved}<span class="solved">solved</span>{/if}
   </p>
@@ -143,5 +187,20 @@ function dayText(day: string): string {
 .verdict {
   margin: 0;
   scroll-margin-block-end: var(--space-4);
+}
+
+.pinned {
+  position: sticky;
+  z-index: 5;
+  top: var(--sl-nav-height);
+  padding: var(--space-2);
+  background: var(--surface);
+  border: 2px solid;
+  cursor: pointer;
+
+  &::after {
+    margin-inline-start: auto;
+    content: '×' / '';
+  }
 }
 </style>

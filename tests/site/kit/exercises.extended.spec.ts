@@ -2,7 +2,8 @@
 // never runs code.
 
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { SHORT_PHONE } from '../../support/browser/devices.ts';
 import { editorOf, writeCode } from '../../support/browser/editor.ts';
 import { startExercise } from '../../support/browser/figure.ts';
 import {
@@ -70,6 +71,43 @@ test('figure exercise: hints open one at a time, and the solution earns no credi
   await expect(exercise.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
   await expect(exercise.locator('.block-label')).not.toContainText('solved');
 });
+
+/** Reports whether the top and the bottom of an element are in the window, with nothing over them. */
+const isUncovered = (part: Locator) =>
+  part.evaluate((element) => {
+    const { left, top, bottom } = element.getBoundingClientRect();
+    return [top + 2, bottom - 2].every((y) =>
+      element.contains(document.elementFromPoint(left + 9, y)),
+    );
+  });
+
+for (const viewport of [{ width: 1280, height: 650 }, SHORT_PHONE])
+  for (const [path, id, name] of [
+    ['tree/memtable/', 'memtable/probe-order', 'Check the order'],
+    ['durability/acknowledged-writes/', 'files-sync-crash/prove-safe', 'Run the crash test'],
+  ] as const)
+    test(`${path}: at ${viewport.width} px, the verdict appears in the window, and the button stays`, async ({
+      page,
+    }) => {
+      await page.setViewportSize(viewport);
+      await page.goto(path);
+      const exercise = await startExercise(page, id);
+      const [button, verdict] = [
+        exercise.getByRole('button', { name }),
+        exercise.locator('.verdict'),
+      ];
+      await button.evaluate((one) =>
+        scrollBy(0, one.getBoundingClientRect().bottom + 8 - innerHeight),
+      );
+      const before = (await button.boundingBox())!;
+      await page.mouse.click(before.x + 20, before.y + 20);
+      await expect(verdict).not.toContainText('Not solved yet');
+      await expect.poll(() => isUncovered(verdict)).toBe(true);
+      expect(await button.boundingBox()).toEqual(before);
+      expect(await isUncovered(button)).toBe(true);
+      await verdict.click();
+      await expect(verdict, 'a press returns it to its place').not.toBeInViewport({ ratio: 1 });
+    });
 
 test('code exercise, by keyboard: a wrong answer, an infinite loop, and a correct answer', async ({
   page,
