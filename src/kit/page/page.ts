@@ -3,12 +3,14 @@
 // - scrolls to the figure named by a share link, or to the figure or page that replaces it;
 // - shows one figure without its page, for an embed or a symptom;
 // - lets the keyboard scroll the page when the focused control is out of sight (unseen-focus.ts);
+// - keeps the focus near a control that its own press disables or removes (keep-focus.ts);
 // - opens the Code panel for a link to `#edit-code`, and its editor for a `data-opens-code` button;
 // - highlights a concept in the nearest figure while its term is hovered or focused;
 // - makes scrollable tables and code blocks reachable by keyboard;
 // - keeps a browser's translator away from code;
 // - lets the browser console find the figures.
 
+import { keepFocus } from './keep-focus.ts';
 import { figureOfLink, onNewAddress, replacementNotice, reveal } from './link-figure.ts';
 import { releaseUnseenFocus } from './unseen-focus.ts';
 
@@ -107,6 +109,7 @@ makeScrollableFocusable();
 addEventListener('resize', makeScrollableFocusable);
 onNewAddress(scrollToShared);
 document.addEventListener('keydown', releaseUnseenFocus, true);
+document.addEventListener('click', keepFocus, true);
 document.addEventListener('click', followSameLink);
 document.addEventListener('click', openEditor);
 if (location.hash === '#edit-code') openCode(false);

@@ -117,3 +117,31 @@ test.describe('before hydration', { tag: '@long' }, () => {
     await expect(map.getByText('Use arrow keys')).toBeVisible();
   });
 });
+
+test('a button that its own press disables leaves the focus next to it', async ({ page }) => {
+  await page.goto('durability/log-bytes/');
+  const figure = await startFigure(page, 'log-bytes-exercise');
+  await figure.getByRole('button', { name: /^Flip bit 0/ }).press('Enter');
+  const restore = figure.getByRole('button', { name: 'Restore all bytes' });
+  await expect(restore).toBeEnabled();
+  await restore.press('Enter');
+  await expect(restore).toBeDisabled();
+  await expect(figure.locator(':focus:not(:disabled)')).toHaveCount(1);
+});
+
+for (const change of ['remove()', 'hidden = true', 'parentElement.inert = true'])
+  test(`the focus stays near a button after ${change}`, async ({ page }) => {
+    await page.goto('reference/faq/');
+    await page.locator('.sl-markdown-content').evaluate((content, script) => {
+      const button = `<button onclick="setTimeout(() => this.${script})">Leave</button>`;
+      content.insertAdjacentHTML(
+        'afterbegin',
+        `<div id="near"><p>${button}</p><button>Next</button></div>`,
+      );
+    }, change);
+    await page.getByRole('button', { name: 'Leave' }).press('Enter');
+    await expect(page.locator('#near:focus, #near p:focus')).toHaveCount(1);
+    await page.keyboard.press('Tab');
+    await expect(page.locator('#near > button')).toBeFocused();
+    await expect(page.locator('#near[tabindex], #near [tabindex]')).toHaveCount(0);
+  });
