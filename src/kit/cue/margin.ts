@@ -1,7 +1,8 @@
 // Puts the figure that the text is about next to it, in a wide window (beside.css).
 //
 // 1. A figure scrolls with the page where an exercise or an experiment needs the margin.
-// 2. A figure that the reader uses or calls stays until they scroll on.
+// 2. A figure that the reader uses or calls stays until they scroll on. Using an exercise calls
+//    its figure.
 // 3. A waiting figure appears when find-in-page stops in it.
 //
 // The figures are outside the flow, so scrolling never alters the layout of the text.
@@ -57,7 +58,9 @@ export function fillMargin(onReading: OnReading): void {
     }
   };
   const holdTarget = ({ target, type }: Event): void => {
-    const figure = (target as Element).closest<HTMLElement>('.figure-slot .figure');
+    const figure =
+      (target as Element).closest<HTMLElement>('.figure-slot .figure') ??
+      (target as Element).closest('.figure-slot')?.querySelector<HTMLElement>('.figure');
     if (!figure || !hasMargin.matches) return;
     // A figure must not move from under the pointer.
     if (figure === shown && type !== 'figure-reveal') heldAtPx = scrollY;

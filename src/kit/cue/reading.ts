@@ -5,13 +5,15 @@
 // 2. A cue lasts for at least one notch of a mouse wheel, even if that delays what follows it.
 // 3. Whatever follows an unanswered prediction waits until half of the choices have left the window.
 // 4. A section without a mention has no figure, once its heading is well above the reading line.
-// 5. An exercise is not delayed by rules 2 and 3, because its text is about its own figure.
+// 5. An exercise is about its own figure, so it takes effect at a lower line, where a short window
+//    shows all of it. Rule 3 does not delay it, and rule 2 only until the reading line.
 // 6. While a linked heading is at the top of the window, the reader is at its first mention.
 
 import type { Moment } from '../play/moment.ts';
 
 /** The reading line, as a fraction of the window's height. */
 const READING_LINE = 0.45;
+const EXERCISE_LINE = 0.56;
 /** The first mention of a section takes effect at most this many windows ahead. */
 const LOOKAHEAD = 1.5;
 /** The page keeps its first screen through this much scrolling. */
@@ -98,19 +100,20 @@ function scrolledReading(): Reading {
   // The distance to scroll until the next stop can take effect.
   let waitPx = FIRST_SCREEN_PX - scrollY;
   const stops = all(STOPS);
-  const exerciseIndex = stops.findLastIndex(
-    (stop) => stop.matches(EXERCISE) && topOf(stop) < linePx,
-  );
+  const exerciseAbove = (line: number): number =>
+    stops.findLastIndex((stop) => stop.matches(EXERCISE) && topOf(stop) < innerHeight * line);
+  const [exerciseIndex, nearIndex] = [exerciseAbove(READING_LINE), exerciseAbove(EXERCISE_LINE)];
   for (const [index, stop] of stops.entries()) {
     const topPx = topOf(stop);
     if (index <= exerciseIndex) waitPx = Math.min(waitPx, 0);
     if (stop.matches('.predict-choices')) {
-      waitPx = Math.max(waitPx, topPx + stop.offsetHeight / 2 - headerPx());
+      if (index > nearIndex) waitPx = Math.max(waitPx, topPx + stop.offsetHeight / 2 - headerPx());
       continue;
     }
     const isHeading = stop.matches('h2');
-    const triggerPx = isSectionEmpty && !isHeading ? innerHeight * LOOKAHEAD : linePx;
-    waitPx = Math.max(waitPx, topPx - triggerPx);
+    const ownLine = stop.matches(EXERCISE) ? EXERCISE_LINE : READING_LINE;
+    const line = isSectionEmpty && !isHeading ? LOOKAHEAD : ownLine;
+    waitPx = Math.max(waitPx, topPx - innerHeight * line);
     if (waitPx > 0) break;
     isSectionEmpty = isHeading;
     if (isHeading) {

@@ -270,3 +270,24 @@ test('an exercise after a skipped prediction stands beside its own figure', asyn
   await exercise.evaluate((one) => scrollBy(0, one.getBoundingClientRect().top - 300));
   await expect(exercise.locator('.figure')).toHaveAttribute('data-beside');
 });
+
+test('an exercise that is wholly in a short window stands beside its own figure', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 650 });
+  await page.goto('distribution/ranges/');
+  for (const exercise of await page.locator('.exercise').all()) {
+    await exercise.evaluate((one) => one.scrollIntoView({ block: 'end' }));
+    await expect(exercise.locator('.figure')).toHaveAttribute('data-beside');
+  }
+});
+
+test('using an exercise brings its figure, wherever the reading is', async ({ page }) => {
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await page.goto('distribution/ranges/');
+  const exercise = page.locator('.exercise').last();
+  await exercise.evaluate((one) => one.scrollIntoView({ block: 'end' }));
+  await expect(beside(page)).toHaveAttribute('data-figure', 'moving');
+  await exercise.getByText('Hint 1').click();
+  await expect(exercise.locator('.figure')).toHaveAttribute('data-beside');
+});
