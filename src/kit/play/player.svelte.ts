@@ -103,6 +103,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPl
   get isEndless(): boolean {
     return false;
   }
+  /** True in the time that a clock has added, which belongs to no press. */
+  get isIdling(): boolean {
+    return this.isEndless;
+  }
   get isPreloading(): boolean {
     return this.#pending !== undefined || this.#queued !== undefined;
   }

@@ -123,7 +123,7 @@ let onresume: (() => void) | undefined = $state.raw();
 /** The reader's tab, to which the figure returns after the cues. */
 let ownTab = 'stage';
 let areToolsOpen = $state(false);
-/** Set if a setting or the tab has changed since the last press, so the buttons must follow. */
+/** Set while a setting or the tab changes, which the buttons follow even inside an action. */
 let isUnsteady = $state(false);
 let isCodeOpen = $state(false);
 /** Counts the requests for the editor from elsewhere on the page (see page.ts). */
@@ -317,16 +317,21 @@ function notePress({ target }: MouseEvent): void {
   const control = (target as Element).closest<HTMLElement>(CONTROLS);
   if (!control || control.closest('.figure-controls')) return;
   story.notePress(control === suggestedButton(root));
-  isUnsteady = control.role === 'tab';
+  if (control.role === 'tab') releaseButtons();
   const text = control.matches('.action') ? control.textContent.trim() : undefined;
   player.pressLabel = control.dataset['label'] ?? text;
   setTimeout(() => (player.pressLabel = undefined)); // a form is submitted after the click
 }
 
+function releaseButtons(): void {
+  isUnsteady = true;
+  setTimeout(() => (isUnsteady = false)); // the control's own handler runs later
+}
+
 function noteInput({ target }: Event): void {
   const field = target as HTMLInputElement;
   if (field.closest('.figure-controls')) return;
-  isUnsteady = true;
+  if (field.type !== 'text') releaseButtons();
   if (isExercise || field.type !== 'text' || !field.closest('.figure-view, .figure-side')) return;
   const submission = () => submitButton(root, field);
   story.noteInput(field.value !== '' && submission() ? submission : undefined);
@@ -368,7 +373,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   const step = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
   if (step === undefined || event.shiftKey) return;
   event.preventDefault();
-  isUnsteady = true;
+  releaseButtons();
   const now = allTabs.findIndex((one) => one.id === tab);
   tab = allTabs.at((now + step) % allTabs.length)?.id ?? 'stage';
   await tick();

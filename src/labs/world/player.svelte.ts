@@ -33,7 +33,7 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
     return this.ended !== undefined;
   }
   /** True while the clock runs, or if the cursor is in a stretch of time that it has added. */
-  get isIdling(): boolean {
+  override get isIdling(): boolean {
     const action = this.run.spans.findLastIndex(({ first }) => first < this.cursor);
     const isIdle = action >= this.scenario.script.length && !this.isPlayingPress;
     return !!this.clock.course || (isIdle && !!idleTicksOf(this.run.history.actions[action]));
