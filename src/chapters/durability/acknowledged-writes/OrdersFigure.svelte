@@ -72,15 +72,20 @@ const keepingSync = (action: OrdersAction) => (): void => {
 };
 
 const buttons: Button<OrdersAction>[] = $derived([
+  {
+    action: keepingSync({ do: 'cut' }),
+    label: 'Cut the power',
+    kind: 'fault',
+    unavailable: isOff ? 'The machine has no power.' : undefined,
+  },
   isOff
     ? { action: keepingSync({ do: 'restart', survive: 'nothing' }), label: 'Turn it on again' }
-    : { action: keepingSync({ do: 'cut' }), label: 'Cut the power', kind: 'fault' },
-  {
-    action: write,
-    label: 'Write an order',
-    unavailable: isFull ? undefined : player.buttons[0]?.unavailable,
-    isSuggested: !isOff && !hasUntestedReply,
-  },
+    : {
+        action: write,
+        label: 'Write an order',
+        unavailable: isFull ? undefined : player.buttons[0]?.unavailable,
+        isSuggested: !hasUntestedReply,
+      },
   ...player.buttons
     .filter(({ action }) => offersLie && action.do === 'lie')
     .map(({ action, ...button }) => ({

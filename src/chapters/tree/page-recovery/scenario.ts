@@ -54,20 +54,20 @@ function buttons({ phase, mode, files, isLogCopied, audit }: BankState): ActionB
   const frames = mode === 'WAL' && !isLogCopied ? files.log.validCount : 0;
   const corrupt =
     audit?.outcome === 'corrupt' ? 'The file is corrupt. Step back, or start over.' : undefined;
-  const down = phase === 'off' ? 'The power is off.' : corrupt;
+  const off = phase === 'off' ? 'The power is off.' : undefined;
+  const down = off ?? corrupt;
   const empty = frames === 0 ? 'The log has nothing to copy.' : undefined;
   return [
-    { action: TRANSFER, unavailable: down },
+    off ? { action: { do: 'restart', survivors: 'all' } } : { action: TRANSFER, unavailable: down },
     ...(mode === 'WAL'
       ? [{ action: CHECKPOINT, unavailable: down ?? empty, isSuggested: phase === 'idle' }]
       : []),
-    phase === 'off'
-      ? { action: { do: 'restart', survivors: 'all' } }
-      : {
-          action: { do: 'cut' },
-          kind: 'fault',
-          isSuggested: phase === 'transfer' || phase === 'checkpoint',
-        },
+    {
+      action: { do: 'cut' },
+      kind: 'fault',
+      unavailable: off,
+      isSuggested: phase === 'transfer' || phase === 'checkpoint',
+    },
   ];
 }
 
