@@ -20,12 +20,7 @@ const player = new ElectionPlayer(election);
   scenario={election}
   {player}
   openingLabel="Votes"
-  openingButtons={(state) =>
-    buttonsOf(state).map(({ action, label = election.label(action), ...button }) => ({
-      ...button,
-      label,
-      action: () => player.act(action),
-    }))}
+  openingButtons={buttonsOf}
   question="How do five servers choose a leader?"
   storyPresses={3}
   stopsAtEvents={player.isEndless}

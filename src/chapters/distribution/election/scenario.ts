@@ -79,7 +79,13 @@ export const preVote: PairScenario = {
       'C leads term 1 in both clusters. Isolate B for 1.5 seconds, and then heal the network.',
   }),
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'net.links'),
-  buttons: ({ sides }) => [buttonOf(sides[0].network.severed.length > 0 ? REJOIN : ISOLATE_B)],
+  buttons({ sides }) {
+    const isCut = sides[0].network.severed.length > 0;
+    return [
+      { ...buttonOf(ISOLATE_B), unavailable: isCut ? 'B is already isolated.' : undefined },
+      { ...buttonOf(REJOIN), unavailable: isCut ? undefined : 'The network has no partition.' },
+    ];
+  },
 };
 
 /** The message latency ranges that the exercise offers. */

@@ -5,6 +5,7 @@ import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
 import { type Labeler, labeledView } from '../../../kit/draw/raft/view.ts';
 import type { RaftLayout } from '../../../kit/draw/raft-layout.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
+import { capitalize } from '../../../kit/ui/format.ts';
 import { lettersText } from '../../../kit/worlds/nodes.ts';
 import Monitor from './Monitor.svelte';
 import { messages } from './scenario.ts';
@@ -20,6 +21,7 @@ const LAYOUT: RaftLayout = {
     [2, C],
   ],
 };
+const REMEDIES = ['resume', 'restart'];
 const labelOf: Labeler = ({ from }) => (from === C ? '' : undefined);
 </script>
 
@@ -29,7 +31,8 @@ const labelOf: Labeler = ({ from }) => (from === C ? '' : undefined);
   storyPresses={2}
   stageHeight="20rem"
 >
-  {#snippet stage({ state: now, nowTicks })}
+  {#snippet stage(player)}
+    {const { state: now, nowTicks } = $derived(player)}
     <div class="pulse ui-narrow">
       <RaftCluster
         view={labeledView(now.cluster, labelOf)}
@@ -42,6 +45,17 @@ const labelOf: Labeler = ({ from }) => (from === C ? '' : undefined);
           {#if node?.id === C}
             {const suspects = $derived(suspectsOf(now, C))}
             <span>Actually <b>{conditionOf(node)}</b></span>
+            <!-- The row of buttons holds still during a fault, which the reader may want to end early. -->
+            {#each player.buttons.filter( ({ action }) => REMEDIES.includes(action.do) ) as { action } (action.do)}
+              <button
+                class="ui-pressable"
+                type="button"
+                data-unlisted
+                onclick={() => player.act(action)}
+              >
+                <u>{capitalize(action.do)} now</u>
+              </button>
+            {/each}
             {#if suspects.length > 0}<b class="ui-bad">Suspects {lettersText(suspects)}</b>{/if}
           {:else}
             <Monitor state={now} {nowTicks} by={id} />
@@ -59,6 +73,12 @@ const labelOf: Labeler = ({ from }) => (from === C ? '' : undefined);
   --scene-height-wide: clamp(20rem, var(--stage-room, 100rem) - 1rem, 22rem);
 
   max-width: 40rem;
+}
+
+/* The padding enlarges the target, and takes no room. */
+button {
+  margin: calc(-1 * var(--space-3));
+  padding: var(--space-3);
 }
 
 p {

@@ -17,7 +17,8 @@ import { catchUpOf } from './story.ts';
 function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
   const { isCut, needsSnapshot } = catchUpOf(state);
   return [
-    isCut ? { label: 'Reconnect C', action: heal } : { action: isolate, kind: 'fault' },
+    { label: 'Reconnect C', action: heal, unavailable: isCut ? undefined : 'C is connected.' },
+    { action: isolate, kind: 'fault', unavailable: isCut ? 'C is already isolated.' : undefined },
     { action: write, isSuggested: isCut && !needsSnapshot },
   ];
 }
