@@ -11,7 +11,7 @@ export type Button<A extends AnyAction = AnyAction> = ActionButton<A | (() => vo
 import type { Snippet } from 'svelte';
 import Icon from './Icon.svelte';
 import Prose from './Prose.svelte';
-import { Steady } from './steady.svelte.ts';
+import { Steady, UNFINISHED } from './steady.svelte.ts';
 
 interface Props {
   player: AnyPlayer;
@@ -19,7 +19,7 @@ interface Props {
   buttons?: readonly Button[] | undefined;
   /** Set for a row that suggests no press, because another control leads. */
   isSecondary?: boolean;
-  /** Set if the suggested button may change even while a press plays. */
+  /** Set while the buttons may change even inside an action. */
   isUnsteady?: boolean;
   /** Further controls, which follow the buttons. */
   children?: Snippet | undefined;
@@ -30,20 +30,34 @@ const offered: readonly Button[] = $derived(buttons ?? player.buttons);
 const reasonOf = ({ action, unavailable }: Button) =>
   unavailable ?? (typeof action === 'function' ? undefined : player.ended);
 const available = $derived(isSecondary ? [] : offered.filter((one) => reasonOf(one) === undefined));
-const suggestion = new Steady(
-  () => player.isPlayingPress && !player.isCued && !isUnsteady,
-  () => {
-    const button = available.find(({ isSuggested }) => isSuggested) ?? available[0];
-    return button && { button, place: offered.indexOf(button) };
-  },
-);
-const place = $derived(suggestion.value?.place ?? -1);
 const labelOf = ({ action, label }: Button): string => label ?? player.scenario.label(action);
-/** A button that keeps its label stays current: "Crash the leader" must find the new leader. */
-const shown = $derived.by(() => {
-  const [held, latest] = [suggestion.value?.button, offered[place]];
-  return held && latest && labelOf(held) !== labelOf(latest) ? offered.with(place, held) : offered;
-});
+const isCut = (button: Button): boolean => labelOf(button) === 'Cut the power';
+const verbOf = ({ action }: Button) => (typeof action === 'object' ? action.do : undefined);
+
+/** A power cut comes first, so that no other label can move it. */
+const ordered = $derived(offered.toSorted((a, b) => Number(isCut(b)) - Number(isCut(a))));
+// svelte-ignore state_referenced_locally (a figure keeps its player)
+const held = new Steady(
+  player,
+  () => {
+    const suggested = available.find(({ isSuggested }) => isSuggested) ?? available[0];
+    return { row: ordered, place: suggested ? ordered.indexOf(suggested) : -1 };
+  },
+  () => isUnsteady || isSecondary,
+);
+const { place } = $derived(held.value);
+const shown = $derived(held.value.row.map(updated));
+
+/** Returns what a held button does now. For example, "Crash the leader" must find the new leader. */
+function updated(button: Button, nth: number): Button {
+  const current = ordered[nth];
+  const namesake = [current ?? [], ordered].flat().find((one) => labelOf(one) === labelOf(button));
+  if (namesake) return namesake;
+  // A function may depend on the current state, but an action still does what its label says.
+  if (!current || !verbOf(button) || verbOf(button) !== verbOf(current))
+    return { ...button, unavailable: UNFINISHED };
+  return button.unavailable ? current : { ...button, unavailable: current.unavailable };
+}
 
 /** The reason that the figure accepts no further action. The frame explains a run that has ended. */
 const whyFull = $derived.by(() => {

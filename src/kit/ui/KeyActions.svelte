@@ -1,27 +1,33 @@
 <script lang="ts">
 // A field for a key of printable ASCII characters, with a button for each operation on it. It
 // follows a figure's suggested button, and has a separate row on a phone.
+import type { AnyPlayer } from '../play/player.svelte.ts';
 import Prose from './Prose.svelte';
+import { Steady } from './steady.svelte.ts';
+import { TypedValue } from './typed-value.svelte.ts';
 
 interface Props {
+  player: AnyPlayer;
   /** The handler of each button, by its label. Enter presses the first. */
   verbs: Readonly<Record<string, (key: string) => void>>;
   /** The number of buttons that appear while the field is empty. */
   idleVerbs?: number;
   /** The browser refuses to submit a longer key, and states the limit. */
   maxlength: number;
-  /** The key that the figure shows. When it changes, it replaces the field's text. */
-  key: string | undefined;
+  /** The key that the figure shows, which the field offers until the reader types. */
+  key?: string | undefined;
 }
-let { verbs, idleVerbs = 1, maxlength, key = '' }: Props = $props();
+let { player, verbs, idleVerbs = 1, maxlength, key = '' }: Props = $props();
 
-const latest = $derived(key);
-let typed = $derived(latest);
-const labels = $derived(Object.keys(verbs).slice(0, typed === '' ? idleVerbs : undefined));
+// svelte-ignore state_referenced_locally (a figure keeps its player)
+const shown = new Steady(player, () => key);
+// svelte-ignore state_referenced_locally (as above)
+const typed = new TypedValue(player, () => shown.value);
+const labels = $derived(Object.keys(verbs).slice(0, typed.value === '' ? idleVerbs : undefined));
 
 function onsubmit(event: SubmitEvent): void {
   event.preventDefault();
-  verbs[event.submitter?.dataset['label'] ?? '']?.(typed.trim());
+  verbs[event.submitter?.dataset['label'] ?? '']?.(typed.value.trim());
 }
 </script>
 
@@ -37,7 +43,7 @@ function onsubmit(event: SubmitEvent): void {
     autocapitalize="off"
     autocorrect="off"
     spellcheck="false"
-    bind:value={typed}
+    bind:value={typed.value}
     onfocus={({ currentTarget }) => currentTarget.select()}
   />
   {#each labels as label (label)}

@@ -1,10 +1,10 @@
 <script lang="ts">
-// The lab's fields and buttons. None is disabled during playback, so a reader never has to wait.
+// The lab's fields and buttons. They work during playback, so a reader never has to wait.
 import { cutAndRestart } from '../../kit/play/crash.ts';
 import type { PlayerOf } from '../../kit/play/player.svelte.ts';
 import Prose from '../../kit/ui/Prose.svelte';
 import Switch from '../../kit/ui/Switch.svelte';
-import { Steady } from '../../kit/ui/steady.svelte.ts';
+import { LessonButton } from '../../kit/ui/steady.svelte.ts';
 import TextField from '../../kit/ui/TextField.svelte';
 import { type LsmScenario, TEXT_LENGTH_MAX } from '../../kit/worlds/lsm/scenario.ts';
 import type { LsmAction } from '../../kit/worlds/lsm/world.ts';
@@ -29,15 +29,14 @@ const suggested: Suggestion | undefined = $derived(
   phase === 'off' ? { action: RESTART } : suggest(player.run.history.actions.slice(0, done), put),
 );
 
-const label = new Steady(
-  () => player.playing,
-  () =>
-    suggested
-      ? (suggested.label ?? player.scenario.label(suggested.action))
-      : 'Your turn: type any key',
+// svelte-ignore state_referenced_locally (a lab keeps its player)
+const lesson = new LessonButton(player, () =>
+  suggested
+    ? (suggested.label ?? player.scenario.label(suggested.action))
+    : 'Your turn: type any key',
 );
 
-// The drawing and the suggested press also change the fields.
+// The drawing also changes the key.
 $effect(() => {
   void [key, value];
   for (const input of form.querySelectorAll('input')) input.setCustomValidity('');
@@ -49,16 +48,12 @@ function act(action: LsmAction): void {
   else player.act(action);
 }
 
-/** While the button still names the press that is playing, it skips to the end of that press. */
-function follow({ detail }: MouseEvent): void {
-  if (detail > 1 && player.playing) return; // a double click would also make the next press
-  if (player.playing) player.seek(end);
-  else if (!suggested) {
+function follow(): void {
+  if (!suggested) {
     form.querySelector('input')?.focus();
     form.querySelector('input')?.select();
   } else {
     const { action } = suggested;
-    if (action.do === 'put') ({ key, value } = action);
     // The suggested crash follows the acknowledgment, even if the reader has paused the write.
     if (action.do === 'cut') player.seek(end);
     act(action);
@@ -101,9 +96,10 @@ function onsubmit(event: SubmitEvent): void {
     data-primary
     data-manual={suggested ? undefined : ''}
     style:grid-area="next"
-    onclick={follow}
+    disabled={lesson.isDisabled}
+    onclick={(event) => lesson.press(event, follow)}
   >
-    <span class="ui-ellipsis">{label.value}</span>
+    <span class="ui-ellipsis">{lesson.value}</span>
   </button>
   <div class="fields ui-equal">
     <TextField label="Key" bind:value={key} />

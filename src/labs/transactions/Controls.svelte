@@ -7,6 +7,7 @@ import type { ActionButton } from '../../kit/play/scenario.ts';
 import { capitalize } from '../../kit/ui/format.ts';
 import Prose from '../../kit/ui/Prose.svelte';
 import RadioRow from '../../kit/ui/RadioRow.svelte';
+import { LessonButton } from '../../kit/ui/steady.svelte.ts';
 import TextField from '../../kit/ui/TextField.svelte';
 import {
   CLIENTS,
@@ -20,12 +21,10 @@ import { endingsOf, type transactionLab } from './scenario.ts';
 import { dataOf, type LabState, latestOf } from './state.ts';
 import { suggest } from './suggestion.ts';
 import { isInteger } from './values.ts';
-import type { LabAction } from './world.ts';
 
 interface Props {
   player: PlayerOf<typeof transactionLab>;
-  /** The action that a press would follow, and the state after it. */
-  last: LabAction | undefined;
+  /** The state that a press would follow. */
   lab: LabState;
   client: Client;
   key: string;
@@ -34,7 +33,6 @@ interface Props {
 }
 let {
   player,
-  last,
   lab,
   client = $bindable(),
   key = $bindable(),
@@ -56,12 +54,13 @@ const buttons: ActionButton<Operation>[] = $derived([
   ...ENDINGS.map((label, index) => ({ ...endingsOf(lab, client)[index]!, label })),
 ]);
 const suggested = $derived(suggest(lab, key, value));
+const last = $derived(player.run.history.actions[player.begun.length - 1]);
 /** A crash takes several sentences, which the suggested press must not skip. */
 const isInCrash = $derived(
   player.state.operationCount < lab.operationCount && last?.do === 'commit' && last.crashesLeader,
 );
-const suggestedLabel = $derived.by(() => {
-  if (isInCrash) return 'Next step of the commit';
+// svelte-ignore state_referenced_locally (a lab keeps its player)
+const lesson = new LessonButton(player, () => {
   if (!suggested) return 'Your turn: type any key';
   if (typeof suggested === 'string') return `Replay at ${suggested}`;
   const isRetry = latestOf(lab, suggested.client)?.status === 'aborted';
@@ -72,8 +71,7 @@ const fieldOf = (index: number) => root.querySelectorAll<HTMLInputElement>('.con
 
 function follow(): void {
   const next = suggested;
-  if (isInCrash) player.forward();
-  else if (!next) {
+  if (!next) {
     fieldOf(0)?.focus();
     fieldOf(0)?.select();
   } else if (typeof next === 'string') onreplay(next);
@@ -121,9 +119,10 @@ function clearRefusal(): void {
     data-primary
     data-manual={suggested ? undefined : ''}
     data-submits={player.isAtPrompt ? '' : undefined}
-    onclick={follow}
+    disabled={lesson.isDisabled || isInCrash}
+    onclick={(event) => lesson.press(event, follow)}
   >
-    <span class="ui-ellipsis" translate="no">{suggestedLabel}</span>
+    <span class="ui-ellipsis" translate="no">{lesson.value}</span>
   </button>
   <div class="fields ui-row">
     <RadioRow

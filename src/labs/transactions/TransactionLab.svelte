@@ -20,6 +20,7 @@ import { capitalize } from '../../kit/ui/format.ts';
 import Menu from '../../kit/ui/Menu.svelte';
 import Panel from '../../kit/ui/Panel.svelte';
 import RadioRow from '../../kit/ui/RadioRow.svelte';
+import { TypedValue } from '../../kit/ui/typed-value.svelte.ts';
 import Controls from './Controls.svelte';
 import Outcome from './Outcome.svelte';
 import type { Client } from './operations.ts';
@@ -42,16 +43,15 @@ let server: number | undefined = $state();
 let ownStart: LabAction = START;
 
 const { begun } = $derived(player);
-const last = $derived(player.run.history.actions[begun.length - 1]);
 const lab = $derived(player.stateAfterBegun);
 
-/** The field follows the run's latest key, so that it is right after a link or a reload. */
+/** Until the reader chooses a key, the field follows the run, also after a link or a reload. */
 const latestKey = $derived(
   player.run.history.actions.flatMap((action) => ('key' in action ? action.key : [])).at(-1) ??
     lab.versions[0]?.key ??
     '',
 );
-let key = $derived(latestKey);
+let key = $state.raw(new TypedValue(player, () => latestKey));
 
 const buttons = [
   ...PRESETS.map(({ name }) => ({ label: name, action: () => restart(startOf(name)) })),
@@ -82,6 +82,7 @@ function show(actions: readonly LabAction[]): void {
 
 function restart(start: LabAction): void {
   show([start]);
+  key = new TypedValue(player, () => latestKey);
   root.querySelector('.figure-head')?.scrollIntoView({ block: 'nearest' });
 }
 
@@ -114,7 +115,7 @@ function replay(isolation: Isolation): void {
       <div class="machine-map">
         <TransactionMap
           {player}
-          onkey={(chosen) => (key = chosen)}
+          onkey={(chosen) => (key.value = chosen)}
           onclient={(chosen) => (client = chosen)}
           onserver={(chosen) => (server = chosen)}
         >
@@ -132,11 +133,10 @@ function replay(isolation: Isolation): void {
     {/snippet}
     {#snippet controls()}<Controls
         {player}
-        {last}
         {lab}
         onreplay={replay}
         bind:client
-        bind:key
+        bind:key={key.value}
         bind:value
       />{/snippet}
   </Figure>

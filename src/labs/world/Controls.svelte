@@ -1,9 +1,9 @@
 <script lang="ts">
-// The lab's fields and buttons. None is disabled during playback, so a reader never has to wait.
+// The lab's fields and buttons. They work during playback, so a reader never has to wait.
 import type { Write } from '../../kit/page/carried-write.ts';
 import Prose from '../../kit/ui/Prose.svelte';
 import Switch from '../../kit/ui/Switch.svelte';
-import { Steady } from '../../kit/ui/steady.svelte.ts';
+import { LessonButton } from '../../kit/ui/steady.svelte.ts';
 import TextField from '../../kit/ui/TextField.svelte';
 import { leadersOf } from '../../kit/worlds/projections/cluster.ts';
 import { requestIn } from '../../kit/worlds/raft/moves.ts';
@@ -33,8 +33,9 @@ const begunCount = $derived(
 const actions = $derived(player.run.history.actions.slice(0, begunCount));
 const now = $derived(player.stateAt(position));
 const suggested = $derived(isSwarm ? undefined : suggest(now, actions, write));
-const label = new Steady(
-  () => isNarrating,
+// svelte-ignore state_referenced_locally (a lab keeps its player)
+const lesson = new LessonButton(
+  player,
   () => suggested?.label ?? (player.clock.isRunning ? 'Stop the clock' : 'Keep it running'),
 );
 const isBasic = $derived(isBasicAfter(actions));
@@ -44,14 +45,11 @@ const act: RaftPlayer['act'] = (action) => {
   player.act(action);
 };
 
-/** While the button still names the press that is playing, it skips to the end of that press. */
-function follow({ detail }: MouseEvent): void {
-  if (detail > 1 && player.playing) return; // a double click would also make the next press
+function follow(): void {
   // The lesson stops the clock, or a cut-off leader could step down before the next press.
   const { isRunning } = player.clock;
   if (isRunning) player.clock.hold();
-  if (isNarrating) player.seek(position);
-  else if (suggested?.isRetry) player.repeatAfter(begunCount - 1, suggested.action);
+  if (suggested?.isRetry) player.repeatAfter(begunCount - 1, suggested.action);
   else if (suggested) act(suggested.action);
   else if (!isRunning) player.play();
 }
@@ -77,6 +75,7 @@ function onsubmit(event: SubmitEvent): void {
     data-label={label}
     data-primary={area === 'next' ? '' : undefined}
     data-manual={suggested ? undefined : ''}
+    disabled={area === 'next' && lesson.isDisabled}
     style:grid-area={area}
     {onclick}
   >
@@ -85,7 +84,7 @@ function onsubmit(event: SubmitEvent): void {
 {/snippet}
 
 <form bind:this={form} inert={player.ended !== undefined} {onsubmit}>
-  {@render button(label.value, 'next', follow)}
+  {@render button(lesson.value, 'next', (event) => lesson.press(event, follow))}
   <div class="fields ui-equal">
     <TextField label="Key" maxlength={TEXT_LENGTH_MAX} bind:value={key} />
     <TextField label="Value" maxlength={TEXT_LENGTH_MAX} bind:value />

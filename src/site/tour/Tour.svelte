@@ -10,6 +10,7 @@ import { scriptOf } from '../../kit/play/history.ts';
 import Figure from '../../kit/ui/Figure.svelte';
 import Icon from '../../kit/ui/Icon.svelte';
 import Prose from '../../kit/ui/Prose.svelte';
+import { LessonButton } from '../../kit/ui/steady.svelte.ts';
 import TextField from '../../kit/ui/TextField.svelte';
 import { DEFAULT_WRITE, pressStarts } from './scene.ts';
 import { preload, SCENES } from './scenes.ts';
@@ -39,11 +40,9 @@ const starts = $derived(pressStarts(scene, write));
 const reached = $derived(Math.min(player.cursor + Number(player.playing), player.length));
 const pressCount = $derived(starts.filter((start) => start < reached).length);
 const press = $derived(presses[pressCount]);
-/** The next press is not suggested while the previous one has steps left. */
-const isInsidePress = $derived(
-  pressCount > 0 && !player.isAtEnd && reached < (starts[pressCount] ?? player.length),
-);
-const label = $derived(press?.label ?? `Next: ${stops[index + 1]?.title ?? 'Recap'}`);
+const nextLabel = $derived(press?.label ?? `Next: ${stops[index + 1]?.title ?? 'Recap'}`);
+const lesson = $derived(new LessonButton(player, () => nextLabel));
+const label = $derived(lesson.value);
 
 // A linked stop downloads while the first one hydrates.
 if (!import.meta.env.SSR) preload(stopOf(location.hash));
@@ -97,13 +96,7 @@ async function followAddress(): Promise<void> {
   if (!isRecap) root.querySelector('h2')?.focus({ preventScroll: true });
 }
 
-/** The second click would make the next press. */
-function ignoreDoubleClick(event: MouseEvent): void {
-  if (event.detail > 1 && player.playing) event.preventDefault();
-}
-
-function advance(event: SubmitEvent): void {
-  event.preventDefault();
+function advance(): void {
   if (!press) {
     // The recap is outside the figure.
     if (index === stops.length - 1) root.querySelector<HTMLElement>('.figure-exit')?.click();
@@ -144,7 +137,7 @@ function advance(event: SubmitEvent): void {
       <Figure {player} {question} actions="none" isRecording storyPresses={Infinity}>
         {#snippet stage()}<Drawing {player} {...drawingProps} />{/snippet}
         {#snippet controls()}
-          <form class="ui-row" onsubmit={advance}>
+          <form class="ui-row" onsubmit={(event) => event.preventDefault()}>
             {#if index === 0}
               <fieldset class="ui-equal" disabled={pressCount > 0}>
                 <TextField label="Key" maxlength={TEXT_LENGTH_MAX} bind:value={key} />
@@ -154,10 +147,10 @@ function advance(event: SubmitEvent): void {
             <button
               class="action"
               data-label={label}
-              onclick={ignoreDoubleClick}
-              data-kind={press?.kind}
+              onclick={(event) => lesson.press(event, advance)}
+              data-kind={presses.find((one) => one.label === label)?.kind}
               data-manual={press ? undefined : ''}
-              data-primary={player.playing || isInsidePress ? undefined : ''}
+              data-primary
             >
               <Prose text={label} />
             </button>

@@ -34,6 +34,13 @@ function expectThumbToMove(direction: 1 | -1, steps: readonly Shown[]): void {
   soft(captions(wrong), `the thumb moves by ${direction}, on the same scale`).toEqual([]);
 }
 
+function expectSteadyButtons(steps: readonly Shown[]): void {
+  const buttonsOf = ({ suggested, places }: Shown) => ({ suggested, places });
+  for (const [at, step] of steps.entries())
+    if (at > 0 && step.isUnfinished)
+      soft(buttonsOf(step), `the buttons at “${step.caption}”`).toEqual(buttonsOf(steps[at - 1]!));
+}
+
 async function checkStory(figure: Locator, id: string): Promise<void> {
   const prompt = await shownBy(figure);
   const story = await walk(figure, 'forward');
@@ -41,6 +48,12 @@ async function checkStory(figure: Locator, id: string): Promise<void> {
   soft(story.length, 'steps').toBeGreaterThan(0);
   soft(story.at(-1)?.isAtEnd, 'the story ends').toBe(true);
   expectNoRepetition([prompt, ...story]);
+  expectSteadyButtons([prompt, ...story]);
+  const cutPlaces = story.flatMap(({ cutPlace }) => cutPlace ?? []);
+  soft(
+    cutPlaces.filter((place) => place !== prompt.cutPlace),
+    'Cut the power stays in place',
+  ).toEqual([]);
   if ((await figure.getByRole('slider', { name: 'Step', exact: true }).count()) > 0)
     soft(captions(story.filter(({ label }) => !label)), 'steps off the slider').toEqual([]);
   await soft(figure.locator('[data-control="reset"]')).toBeInViewport();
@@ -53,6 +66,7 @@ async function checkStory(figure: Locator, id: string): Promise<void> {
   const back = await walk(figure, 'back', 'prompt');
   const retraced = captions([prompt, ...story.slice(0, -1)]).reverse();
   soft(captions(back), 'Back undoes each Step').toEqual(retraced);
+  expectSteadyButtons(back.toReversed());
   soft(back.at(-1)?.state, 'the state at the prompt').toBe(prompt.state);
   expectThumbToMove(1, [prompt, ...story]);
   expectThumbToMove(-1, [story.at(-1)!, ...back]);

@@ -72,7 +72,10 @@ test('a chapter’s link opens its preset, which fits a small laptop', async ({ 
   await page.goto('transactions/serializable/');
   await page.getByRole('link', { name: 'insert a phantom yourself' }).click();
   const lab = await startFigure(page, 'transactions');
-  for (let count = 0; count < 6; count++) await lab.locator('[data-primary]').click();
+  for (let count = 0; count < 6; count++) {
+    await lab.locator('[data-primary]').click();
+    await toTheEnd(lab);
+  }
   await expect(lab.locator('.outcome')).toContainText('Rule broken');
   await lab.getByRole('button', { name: 'Replay at serializable' }).click();
   await expect(lab.locator('.outcome')).toContainText('Rule holds');
@@ -92,13 +95,20 @@ test('the console reads a key from the tour, and commits a transaction', async (
   expect(values).toEqual(['poet', 'analyst']);
 });
 
-test('the suggested button steps through a crash, and the run survives a reload', async ({
+test('the suggested button keeps its label during a crash, and the run survives a reload', async ({
   page,
 }) => {
   const lab = await open(page);
   await page.getByRole('button', { name: 'Leader crash', exact: true }).click();
-  for (let count = 0; count < 3; count++) await lab.locator('[data-primary]').click();
-  await expect(lab.locator('[data-primary]')).toHaveText('Next step of the commit');
+  const suggested = lab.locator('[data-primary]');
+  for (let count = 0; count < 2; count++) {
+    await suggested.click();
+    await toTheEnd(lab);
+  }
+  const label = await suggested.innerText();
+  await suggested.click();
+  await expect(suggested).toHaveText(label);
+  await expect(suggested).toBeDisabled();
   await page.reload();
   await expectCaptionAfter(captionOf(await startFigure(page, 'transactions')), transactionLab, [
     { do: 'add', client: 'Ann', key: 'savings', value: '30' },

@@ -280,7 +280,7 @@ test('the next stop is suggested only after the last step of a press', async ({ 
   const step = figure.getByRole('button', { name: 'Step forward' });
   await step.click();
   await expect(captionOf(figure)).toContainText(mentioning('crab'));
-  await expect(figure.locator('[data-primary]')).toHaveCount(0);
+  await expect(figure.locator('[data-primary]')).toHaveText('Send it to the leader');
   await step.click();
   await step.click();
   await expect(figure.locator('[data-primary]')).toContainText('Next');

@@ -10,7 +10,7 @@ const CONTROLS_MAX_OF: Record<string, number> = {
   // Each of the two clients has a button that advances it.
   'transactions/races/': 4,
   // The Append button has two fields, which are filled in.
-  'durability/log-bytes/': 5,
+  'durability/log-bytes/': 4,
 };
 const LAPTOP = { width: 1440, height: 790 };
 /** These drawings need a window of 700 px. */
@@ -72,7 +72,10 @@ function bottomOf(figure: Locator): Promise<number> {
   });
 }
 
-/** A control is a tab stop, so a radio group or a set of objects with a roving focus counts once. */
+/**
+ * A control is a tab stop, so a radio group or a set of objects with a roving focus counts once. Cut
+ * the power does not count.
+ */
 function controlsOf(figure: Locator): Promise<(string | null)[]> {
   return figure
     .locator('a[href], button, input, select, summary, textarea, [tabindex]')
@@ -81,6 +84,7 @@ function controlsOf(figure: Locator): Promise<(string | null)[]> {
         .filter((control) => control.tabIndex >= 0 && control.checkVisibility())
         .filter((control) => !control.closest('.figure-head, .figure-controls, .figure-tools'))
         .filter((control) => !control.matches('[type="radio"]:not(:checked)'))
+        .filter((control) => control.textContent.trim() !== 'Cut the power')
         .map((control) => control.ariaLabel ?? control.textContent),
     );
 }

@@ -18,6 +18,13 @@ export interface Shown {
   /** The slider's kind of scale, and the places of its line and its segments. */
   readonly scale: string;
   readonly actions: string;
+  /** True if the next step belongs to the same action. */
+  readonly isUnfinished: boolean;
+  /** The label of the suggested button. */
+  readonly suggested: string | undefined;
+  /** The position of each action's button in the figure. */
+  readonly places: readonly string[];
+  readonly cutPlace: string | undefined;
 }
 
 /** A story of more steps has probably entered a cycle. */
@@ -39,6 +46,14 @@ async function pressAndLook(
 ): Promise<Shown[]> {
   const player = (root as Hooked).ferrisFigure;
   const slider = root.querySelector<HTMLInputElement>('[data-control="scrubber"]')!;
+  const buttons = () =>
+    [...root.querySelectorAll(':is(.figure-view, .figure-side) .action')].filter((one) =>
+      one.checkVisibility(),
+    );
+  const placeOf = (button: Element): string => {
+    const [box, origin] = [button.getBoundingClientRect(), root.getBoundingClientRect()];
+    return `${Math.round(box.x - origin.x)}, ${Math.round(box.y - origin.y)}`;
+  };
   const look = (): Shown => ({
     caption: root.querySelector('.figure-caption')!.textContent.trim(),
     picture: [...root.querySelector('.figure-stage')!.innerHTML].reduce(
@@ -54,6 +69,14 @@ async function pressAndLook(
       (slider.valueAsNumber - Number(slider.min)) / (Number(slider.max) - Number(slider.min) || 1),
     scale: `${slider.ariaLabel} ${slider.offsetWidth} ${root.querySelector<HTMLElement>('.scrubber-action')!.style.cssText}`,
     actions: JSON.stringify(player.run.history.actions),
+    isUnfinished: !player.isAtPrompt && !player.isAtEnd && (player.nextStep?.index ?? 0) > 0,
+    suggested: buttons()
+      .find((one) => one.matches('[data-primary]'))
+      ?.textContent.trim(),
+    places: buttons().map(placeOf),
+    cutPlace: buttons()
+      .filter((one) => one.textContent.trim() === 'Cut the power')
+      .map(placeOf)[0],
   });
   const button = root.querySelector<HTMLElement>(`[data-control="${control}"]`);
   if (!button) return [look()];

@@ -19,6 +19,6 @@ const read = (key: string) => player.act({ do: 'read', key });
 <Figure {player} question="How does a client find out that a range has moved?" stageHeight="21rem">
   {#snippet stage()}<RoutingStage state={player.state} isPressable />{/snippet}
   {#snippet controls()}
-    <KeyActions verbs={{ Read: read }} idleVerbs={0} maxlength={KEY_LENGTH_MAX} key={undefined} />
+    <KeyActions {player} verbs={{ Read: read }} idleVerbs={0} maxlength={KEY_LENGTH_MAX} />
   {/snippet}
 </Figure>

@@ -14,8 +14,8 @@ interface Props {
   append: Append | undefined;
   /** See `AT`. It is 0 without an append. */
   position: number;
-  /** The client's next put. */
-  next: ClientOperation;
+  /** The client's next put, unless the run has been rewound. */
+  next: ClientOperation | undefined;
   /** Set after a power cut, and `off` until the store restarts. */
   power: 'off' | 'restored' | undefined;
   /** The record's place in the log. */
@@ -48,10 +48,15 @@ const along = (trip: Trip) => travel(() => position, trip);
 
 /** A longer call is shown without its value. */
 const CALL_LENGTH_MAX = 10;
-const [key, value] = $derived(append?.record.operation ?? next);
+const [key, value] = $derived(append?.record.operation ?? next ?? ['', '']);
 const assignment = $derived(`${visible(key)} = ${visible(value ?? '')}`);
 const isAnswered = $derived(position >= AT.acknowledged);
-const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply' : 'waiting…');
+const call = $derived(
+  assignment.length > CALL_LENGTH_MAX ? short(key, CALL_LENGTH_MAX) : assignment,
+);
+const stage = $derived(
+  !append ? (next ? 'ready' : 'idle') : isAnswered ? 'OK' : power ? 'no reply' : 'waiting…',
+);
 </script>
 
 {#snippet record(isShown: boolean, framed: number | null = 1, summed = 1)}
@@ -66,7 +71,7 @@ const stage = $derived(!append ? 'ready' : isAnswered ? 'OK' : power ? 'no reply
   <div class="client" bind:this={client}>
     <Laptop
       name="Client"
-      call="put {assignment.length > CALL_LENGTH_MAX ? short(key, CALL_LENGTH_MAX) : assignment}"
+      call={append || next ? `put ${call}` : 'no call'}
       {stage}
       tone={isAnswered ? 'success' : append && power ? 'trouble' : undefined}
     />

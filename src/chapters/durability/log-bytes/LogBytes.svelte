@@ -9,7 +9,7 @@ await prepare(logBytes);
 <script lang="ts">
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { Steady } from '../../../kit/ui/steady.svelte.ts';
+import { Steady, UNFINISHED } from '../../../kit/ui/steady.svelte.ts';
 import TextField from '../../../kit/ui/TextField.svelte';
 import BytesStage from './BytesStage.svelte';
 import Forecast from './Forecast.svelte';
@@ -64,15 +64,13 @@ const showsFields = $derived(
 );
 const record = $derived(log.records[selected]);
 const isWhole = $derived(record && record.offset + record.size <= log.bytes.length);
-const offer = new Steady(
-  () => player.playing,
-  () => {
-    const isDamaged = !pending && player.buttons[0]?.unavailable === undefined;
-    const suggestsFlip = !isDamaged && !pending && log.records.length > WRITES.length;
-    const offersFlip = showsFields || (changedAt !== undefined && !pending);
-    return { isDamaged, isTorn: shown.isTorn, suggestsFlip, offersFlip };
-  },
-);
+const hasDamage = $derived(!pending && player.buttons[0]?.unavailable === undefined);
+const offer = new Steady(player, () => ({
+  isDamaged: hasDamage,
+  isTorn: shown.isTorn,
+  suggestsFlip: !hasDamage && !pending && log.records.length > WRITES.length,
+  offersFlip: showsFields || (changedAt !== undefined && !pending),
+}));
 const { isDamaged, isTorn, suggestsFlip, offersFlip } = $derived(offer.value);
 
 /** A second press closes a record. The steps of a change describe another one, and must stop. */
@@ -121,7 +119,7 @@ function onsubmit(event: SubmitEvent): void {
     <RecordsStage
       state={shown}
       {position}
-      next={[key, value]}
+      next={player.isAtPrompt || player.isAtEnd ? [key, value] : undefined}
       {selected}
       {showsFields}
       isQuiet={player.isAtPrompt}
@@ -144,6 +142,8 @@ function onsubmit(event: SubmitEvent): void {
         <button
           class="action"
           type="submit"
+          disabled={isDamaged !== hasDamage}
+          title={isDamaged === hasDamage ? undefined : UNFINISHED}
           data-primary={suggestsFlip ? undefined : ''}
           data-manual={isDamaged ? '' : undefined}
           data-label={isDamaged ? undefined : 'Append'}
@@ -153,7 +153,7 @@ function onsubmit(event: SubmitEvent): void {
         <button class="action" type="button" data-kind="fault" onclick={cutPower}>
           Cut the power
         </button>
-        {#if offersFlip}
+        {#if offersFlip || chosen !== undefined}
           <button
             class="action"
             type="button"

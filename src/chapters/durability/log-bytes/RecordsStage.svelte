@@ -29,7 +29,7 @@ interface Props {
   state: LogBytesState;
   /** The position of the reader's append (journey.ts), or 0 if there is none. */
   position: number;
-  next: ClientOperation;
+  next: ClientOperation | undefined;
   /** The index of the selected record, which is marked only if its fields are shown. */
   selected: number;
   showsFields: boolean;
@@ -196,7 +196,7 @@ $effect(() => {
     </Log>
   </Medium>
   <div class="last-line">
-    {#if append}{@render readout()}{:else if !isQuiet}
+    {#if append}{@render readout()}{:else if !isQuiet && (figure.latest || recovery.phase !== 'waiting')}
       <p class="outcome {outcomeClass}" data-part="outcome">{outcome}</p>
     {/if}
   </div>

@@ -3,6 +3,7 @@
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import TextField from '../../../kit/ui/TextField.svelte';
+import { TypedValue } from '../../../kit/ui/typed-value.svelte.ts';
 import { RANGE } from './keys.ts';
 import ScanStage from './ScanStage.svelte';
 import { order } from './scenario.ts';
@@ -10,11 +11,13 @@ import { KEY_CHARACTERS_MAX } from './world.ts';
 
 const player = new Player(order);
 
-let { from, to } = $derived(player.run.history.actions.findLast((one) => 'from' in one) ?? RANGE);
+const latest = $derived(player.run.history.actions.findLast((one) => 'from' in one) ?? RANGE);
+const from = new TypedValue(player, () => latest.from);
+const to = new TypedValue(player, () => latest.to);
 
 function scan(event: SubmitEvent): void {
   event.preventDefault();
-  player.act({ do: 'scan', from, to });
+  player.act({ do: 'scan', from: from.value, to: to.value });
 }
 </script>
 
@@ -31,8 +34,18 @@ function scan(event: SubmitEvent): void {
   {#snippet controls(_, tab)}
     {#if tab === 'console'}
       <form class="ui-row" onsubmit={scan}>
-        <TextField label="from" bind:value={from} maxlength={KEY_CHARACTERS_MAX} characters={4} />
-        <TextField label="up to" bind:value={to} maxlength={KEY_CHARACTERS_MAX} characters={4} />
+        <TextField
+          label="from"
+          bind:value={from.value}
+          maxlength={KEY_CHARACTERS_MAX}
+          characters={4}
+        />
+        <TextField
+          label="up to"
+          bind:value={to.value}
+          maxlength={KEY_CHARACTERS_MAX}
+          characters={4}
+        />
         <button class="action" data-primary>Scan</button>
       </form>
     {/if}

@@ -9,10 +9,8 @@ let { player }: { player: PlayerOf<typeof onePut> } = $props();
 const uid = $props.id();
 const key = $derived(player.state.key || FIRST_KEY);
 const { done, group } = $derived(player.state.began);
-const work = new Steady(
-  () => player.playing,
-  () => done !== undefined && group === undefined,
-);
+// svelte-ignore state_referenced_locally (a figure keeps its player)
+const work = new Steady(player, () => done !== undefined && group === undefined);
 const hasWork = $derived(work.value);
 let typed = $state('');
 

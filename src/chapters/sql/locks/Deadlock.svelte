@@ -18,10 +18,7 @@ const ORDERS: readonly (readonly [LockOrder, string])[] = [
 ];
 
 const player = new Player(deadlock);
-const settled = new Steady(
-  () => player.playing,
-  () => player.state,
-);
+const settled = new Steady(player, () => player.state);
 
 /** Suggests the transaction that is furthest behind, which interleaves the two. A retry is last. */
 function suggestedIn({ deadlock, progress }: TransferState): number | undefined {
@@ -48,7 +45,11 @@ function buttonLabel(state: TransferState, transaction: number): string {
   {#snippet stage()}
     <TwoTransactions view={player.state} ring={RING_OF_TWO}>
       {#snippet card(transaction)}
-        {const isUnavailable = $derived(player.buttons[transaction]?.unavailable !== undefined)}
+        {const label = $derived(buttonLabel(settled.value, transaction))}
+        {const isUnavailable = $derived(
+          player.buttons[transaction]?.unavailable !== undefined ||
+            label !== buttonLabel(player.state, transaction),
+        )}
         <TransactionCard view={player.state} {transaction} title={TITLES[transaction]}>
           <button
             class="action"
@@ -57,7 +58,7 @@ function buttonLabel(state: TransferState, transaction: number): string {
             aria-disabled={isUnavailable}
             onclick={() => isUnavailable || player.act(step(transaction))}
           >
-            {buttonLabel(settled.value, transaction)}
+            {label}
           </button>
         </TransactionCard>
       {/snippet}

@@ -5,6 +5,7 @@ import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import KeyActions from '../../../kit/ui/KeyActions.svelte';
 import Prose from '../../../kit/ui/Prose.svelte';
+import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import BitsPerKey from './BitsPerKey.svelte';
 import ProbeStage from './ProbeStage.svelte';
 import { ASK_MANY, bloom, FIND, KEY_CHARACTERS_MAX } from './scenario.ts';
@@ -25,8 +26,10 @@ import { ASK_MANY, bloom, FIND, KEY_CHARACTERS_MAX } from './scenario.ts';
   actions={({ buttons }, tab) => (tab === 'stage' ? buttons : [{ action: ASK_MANY }])}
 >
   {#snippet controls(player, tab)}
+    {const hasBegun = $derived(new Steady(player, () => !player.isAtPrompt))}
     {#if tab === 'stage'}
       <KeyActions
+        {player}
         verbs={{
           Add: (key) => player.act({ do: 'add', key }),
           Query: (key) => player.act({ do: 'ask', key }),
@@ -34,7 +37,7 @@ import { ASK_MANY, bloom, FIND, KEY_CHARACTERS_MAX } from './scenario.ts';
         maxlength={KEY_CHARACTERS_MAX}
         key={player.isAtPrompt ? undefined : player.stateAfterBegun.shown?.key}
       />
-      {#if !player.isAtPrompt}
+      {#if hasBegun.value}
         {const label = $derived(bloom.label(FIND))}
         <button class="action" type="button" data-label={label} onclick={() => player.act(FIND)}>
           <Prose text={label} />

@@ -6,6 +6,7 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import Prose from '../../../kit/ui/Prose.svelte';
 import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import TextField from '../../../kit/ui/TextField.svelte';
+import { TypedValue } from '../../../kit/ui/typed-value.svelte.ts';
 import MergeTables from './MergeTables.svelte';
 import { KEY_LENGTH_MAX, merge } from './merge-scenario.ts';
 import { CROWDED_TABLES_MAX, type MergeAction, READ_KEY, TABLES_MAX } from './merge-world.ts';
@@ -24,21 +25,24 @@ const moment = $derived.by(() => {
 const { cost, key, snapshot, inputCount } = $derived(moment.now);
 const showsCost = $derived(cost.before !== undefined && !snapshot && !inputCount);
 
-/** The field follows the run's latest key, also after a cue, a link or Start over. */
-let typed = $derived(player.run.history.actions.findLast((one) => 'key' in one)?.key ?? READ_KEY);
-/** Put and Delete appear when the reader enters the field, or once their first move has stopped. */
+/** Until the reader types, the field follows the run's latest key, also after a cue or a link. */
+const typed = new TypedValue(
+  player,
+  () => player.run.history.actions.findLast((one) => 'key' in one)?.key ?? READ_KEY,
+);
+/** Put and Delete appear when the reader enters the field, or once their first action has ended. */
 let offersWrites = $state(false);
+const hasActed = new Steady(player, () => !player.isAtPrompt && !player.isFollowing);
 $effect(() => {
-  if (!player.isAtPrompt && !player.isFollowing && !player.playing) offersWrites = true;
+  if (hasActed.value) offersWrites = true;
 });
 
 /** Compact and Write more share a button, because only one of them is available at a time. */
-const next = new Steady(
-  () => player.playing,
-  () => player.buttons.slice(1).find(({ unavailable }) => unavailable === undefined),
+const next = new Steady(player, () =>
+  player.buttons.slice(1).find(({ unavailable }) => unavailable === undefined),
 );
 
-function act(verb: 'get' | 'put' | 'delete', key = typed.trim()): void {
+function act(verb: 'get' | 'put' | 'delete', key = typed.value.trim()): void {
   const isScripted = verb === 'get' && key === READ_KEY && player.isAtPrompt;
   const action: MergeAction = isScripted ? { do: 'read' } : { do: verb, key };
   if (!merge.parse(action)) player.notify('Type a key first.');
@@ -54,7 +58,7 @@ function act(verb: 'get' | 'put' | 'delete', key = typed.trim()): void {
   <button
     class="action"
     type={verb === 'get' ? 'submit' : 'button'}
-    data-label="{text} {typed.trim()}"
+    data-label="{text} {typed.value.trim()}"
     data-primary={verb === 'get' && !next.value?.isSuggested ? '' : undefined}
     data-unlisted={verb === 'get' ? undefined : ''}
     onclick={() => act(verb)}
@@ -94,7 +98,7 @@ function act(verb: 'get' | 'put' | 'delete', key = typed.trim()): void {
         label="Key"
         maxlength={KEY_LENGTH_MAX}
         characters={KEY_LENGTH_MAX}
-        bind:value={typed}
+        bind:value={typed.value}
       />
       {@render keyButton('get', 'Read')}
       {#if offersWrites}
@@ -103,8 +107,13 @@ function act(verb: 'get' | 'put' | 'delete', key = typed.trim()): void {
       {/if}
       {#if next.value}
         {const { action, isSuggested, label = merge.label(action) } = $derived(next.value)}
+        {const { unavailable } = $derived(
+          merge.buttons(player.stateAfterBegun).find((one) => one.action.do === action.do)!,
+        )}
         <button
           class="action next"
+          disabled={unavailable !== undefined}
+          title={unavailable}
           type="button"
           data-label={label}
           data-primary={isSuggested ? '' : undefined}

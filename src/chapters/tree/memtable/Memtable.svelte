@@ -13,8 +13,9 @@ import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Icon from '../../../kit/ui/Icon.svelte';
 import Prose from '../../../kit/ui/Prose.svelte';
-import { Steady } from '../../../kit/ui/steady.svelte.ts';
+import { Steady, UNFINISHED } from '../../../kit/ui/steady.svelte.ts';
 import TextField from '../../../kit/ui/TextField.svelte';
+import { TypedValue } from '../../../kit/ui/typed-value.svelte.ts';
 import FlushStage from './FlushStage.svelte';
 import { copiesOf, prepareRecoveries, recover } from './recoveries.ts';
 import { buttonsFor, DELETED_KEY, KEY_LENGTH_MAX, limitOf } from './scenario.ts';
@@ -32,37 +33,39 @@ const OPENING: readonly MemtableAction['do'][] = ['flush', 'restart', 'put'];
 let form: HTMLFormElement;
 const player = new Player(memtable);
 
-/** The field follows the run's latest key, so that it is right after a cue, a link or Start over. */
-let key = $derived.by(() => {
+/** Until the reader types, the field follows the run's latest key, also after a cue or a link. */
+const field = new TypedValue(player, () => {
   const own = player.run.history.actions.slice(FULL.length);
   const isScript = player.run.history.actions === memtable.script;
   return (!isScript && own.findLast((action) => 'key' in action)?.key) || DELETED_KEY;
 });
-/** Set from the reader's typing until their next press. */
-let isTyped = $derived.by(() => {
-  void player.run;
-  return false;
-});
+const key = $derived(field.value);
 
 const now = $derived(player.stateAfterBegun);
 const offered = $derived(buttonsFor(player.playing ? now : player.state, key));
-const suggestion = new Steady(
-  () => player.playing && !isTyped,
+const held = new Steady(
+  player,
   () => {
     const available = offered.filter(({ unavailable }) => unavailable === undefined);
     const button =
-      available.find(({ action, isSuggested }) => (isTyped ? action.do === 'put' : isSuggested)) ??
-      available[0];
-    return { button, place: offered.indexOf(button as (typeof offered)[number]) };
+      available.find(({ action, isSuggested }) =>
+        field.isEdited ? action.do === 'put' : isSuggested,
+      ) ?? available[0];
+    const hasActed = !player.isAtPrompt && !player.isFollowing;
+    return { first: offered[0]!, suggested: button?.action.do, hasActed };
   },
+  () => field.isEdited,
 );
-const suggested = $derived(suggestion.value.button);
-const buttons = $derived(suggested ? offered.with(suggestion.value.place, suggested) : offered);
-/** The other controls appear once the reader selects the field, or their first move has stopped. */
+const { first, suggested } = $derived(held.value);
+/** Restart keeps the place of Flush until recovery has ended. */
+const buttons = $derived(
+  first.action.do === offered[0]?.action.do
+    ? offered
+    : offered.with(0, { ...first, unavailable: UNFINISHED }),
+);
+/** The other controls appear once the reader selects the field, or their first action has ended. */
 let staysBegun = $state(false);
-const hasBegun = $derived(
-  staysBegun || !(player.isAtPrompt || player.isFollowing || player.playing),
-);
+const hasBegun = $derived(staysBegun || held.value.hasActed);
 $effect(() => {
   if (hasBegun) staysBegun = true;
 });
@@ -76,7 +79,7 @@ const copies = $derived(copiesOf(player.run.history));
 const found = $derived(recover(copies[cursor]));
 onMount(() => void prepareRecoveries());
 
-/** The button disappears with the power, so a reader at the keyboard continues at Restart. */
+/** The button is disabled without power, so a reader at the keyboard continues at Restart. */
 function cutPower({ detail }: MouseEvent): void {
   player.seek(cursor);
   player.act({ do: 'cut' });
@@ -109,11 +112,16 @@ function act(action: MemtableAction): void {
           A recovery now finds {found.keys} in <b>{found.files}</b>.
         {/if}
       </p>
-      {#if hasBegun && !player.state.isOff}
-        <button class="action cut" type="button" data-kind="fault" data-unlisted onclick={cutPower}>
-          <Icon name="crash" size={16} />Cut the power
-        </button>
-      {/if}
+      <button
+        class="action cut"
+        type="button"
+        data-kind="fault"
+        data-unlisted
+        disabled={player.state.isOff}
+        onclick={cutPower}
+      >
+        <Icon name="crash" size={16} />Cut the power
+      </button>
     </div>
   {/snippet}
   {#snippet controls()}
@@ -132,7 +140,7 @@ function act(action: MemtableAction): void {
             label="Key"
             maxlength={KEY_LENGTH_MAX}
             characters={KEY_LENGTH_MAX}
-            bind:value={() => key, (text) => ([key, isTyped] = [text, true])}
+            bind:value={field.value}
           />
         {/if}
         <button
@@ -141,7 +149,7 @@ function act(action: MemtableAction): void {
           aria-label={offersAll && action.do === 'flush' ? label : undefined}
           data-label={label}
           data-unlisted={verb ? '' : undefined}
-          data-primary={button === suggested ? '' : undefined}
+          data-primary={action.do === suggested ? '' : undefined}
           disabled={unavailable !== undefined}
           title={unavailable}
           onclick={() => act(action)}
@@ -182,6 +190,15 @@ function act(action: MemtableAction): void {
   gap: var(--space-1);
   padding-inline-end: var(--space-2);
   font-size: var(--text-label);
+}
+
+.action.cut:disabled {
+  background: padding-box var(--surface);
+}
+
+/* The memory's note stays clear of the button. */
+.stage :global(.medium.lost > p) {
+  padding-inline-end: 8rem;
 }
 
 form {

@@ -7,7 +7,7 @@ import { Player, type PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { cssPercent, grouped, plural, sizeText } from '../../../kit/ui/format.ts';
 import Prose from '../../../kit/ui/Prose.svelte';
-import { SuggestedValue } from '../../../kit/ui/suggested-value.svelte.ts';
+import { TypedValue } from '../../../kit/ui/typed-value.svelte.ts';
 import { actingInOrder } from '../../../kit/worlds/sqlite/in-order.ts';
 import { suggestionAfter } from './histories.ts';
 import { KEY_MAX, largeTree, pageTree } from './scenario.ts';
@@ -39,7 +39,8 @@ const done = $derived(player.begun.length);
 const suggestion = $derived(
   suggestionAfter(player.stateAt(player.length).table, player.run.history.actions.slice(0, done)),
 );
-const key = new SuggestedValue(() => suggestion.key);
+// svelte-ignore state_referenced_locally (as above)
+const key = new TypedValue(player, () => suggestion.key);
 const suggestedVerb = $derived((key.isEdited && suggestion.typedDo) || suggestion.do);
 const keyMax = $derived(isLarge ? LARGE_ROWS : KEY_MAX);
 let field: HTMLInputElement;
@@ -50,7 +51,6 @@ function request(verb: 'find' | 'insert'): void {
   if (!field.validity.valid)
     field.setCustomValidity(`The keys of this table are integers from 1 to ${grouped(keyMax)}.`);
   if (!field.reportValidity()) return;
-  key.submit();
   void act({ do: verb, key: field.valueAsNumber });
 }
 

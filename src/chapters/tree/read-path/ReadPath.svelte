@@ -25,6 +25,7 @@ import Levels from './Levels.svelte';
   {#snippet controls(player)}
     {const { reading, deleted } = $derived(player.stateAfterBegun)}
     <KeyActions
+      {player}
       verbs={{ Get: (key) => player.act(get(key)), Delete: (key) => player.act(remove(key)) }}
       maxlength={KEY_CHARACTERS_MAX}
       key={reading?.key ?? deleted.at(-1)}

@@ -7,40 +7,39 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import TextField from '../../../kit/ui/TextField.svelte';
+import { TypedValue } from '../../../kit/ui/typed-value.svelte.ts';
 import { randomHeight } from './coin.ts';
 import LargeList from './LargeList.svelte';
 import { EMPTY, INSERT, KEY_LENGTH_MAX, nextKey, skipList } from './scenario.ts';
 import Towers from './Towers.svelte';
-import { KEYS, keyOfName, NODES_MAX } from './world.ts';
+import { KEYS, NODES_MAX } from './world.ts';
 
 const player = new Player(skipList);
 const firstAttempt = player.attempt;
 
-/** The reader's key. Until they type one, the field offers a letter that is not in the list. */
-let typed: string | undefined = $state();
-
 const now = $derived(player.stateAfterBegun);
-const inserting = $derived(player.playing ? now.fresh?.key : undefined);
-const key = $derived(typed ?? (inserting === undefined ? nextKey(now) : keyOfName(inserting)));
+/** Until the reader types a key, the field offers a letter that is not in the list. */
+const field = new TypedValue(player, () => nextKey(now));
+const key = $derived(field.value);
 const hasActed = new Steady(
-  () => player.playing,
-  () => !(player.isAtPrompt || player.isFollowing),
+  player,
+  () => field.isEdited || !(player.isAtPrompt || player.isFollowing),
+  () => field.isEdited,
 );
-const hasBegun = $derived(typed !== undefined || hasActed.value);
+const hasBegun = $derived(hasActed.value);
 const large = new Steady(
-  () => player.playing,
-  () => player.buttons[1]!,
+  player,
+  () => ({ ...player.buttons[1]!, ...(field.isEdited && { isSuggested: false }) }),
+  () => field.isEdited,
 );
 
 function insert(event: SubmitEvent): void {
   event.preventDefault();
   const { length } = now.nodes;
-  const key = typed ?? nextKey(now);
   // The text describes the first insert, so its coin always lands the same way.
   const isFirst = key === INSERT.key && length === KEYS.length && player.attempt === firstAttempt;
   if (length >= NODES_MAX) player.notify(fullCaption(`${length} keys`));
   else player.act(isFirst ? INSERT : { do: 'insert', key, height: randomHeight() });
-  typed = undefined;
 }
 </script>
 
@@ -73,14 +72,13 @@ function insert(event: SubmitEvent): void {
   {/snippet}
   {#snippet controls(_, tab)}
     {#if tab === 'stage'}
-      {const { action, isSuggested } = $derived(large.value)}
-      {const suggestsLarge = $derived(isSuggested && typed === undefined)}
+      {const { action, isSuggested: suggestsLarge } = $derived(large.value)}
       <form class="ui-row" onsubmit={insert}>
         <TextField
           label="Key"
           maxlength={KEY_LENGTH_MAX}
           characters={KEY_LENGTH_MAX}
-          bind:value={() => key, (text) => (typed = text)}
+          bind:value={field.value}
         />
         <button class="action" data-label="Insert" data-primary={suggestsLarge ? undefined : ''}>
           Insert

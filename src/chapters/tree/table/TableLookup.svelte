@@ -7,6 +7,7 @@ import { grouped } from '../../../kit/ui/format.ts';
 import KeyActions from '../../../kit/ui/KeyActions.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';
+import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import BlocksStage from './BlocksStage.svelte';
 import { LARGE_SIZES } from './large.ts';
 import Prefixes from './Prefixes.svelte';
@@ -35,13 +36,15 @@ function actions({ buttons, state }: PlayerOf<typeof tableLookup>, tab: string) 
   {#snippet controls(player, tab)}
     {const { key, large } = $derived(player.stateAfterBegun)}
     {const entries = $derived(tab === 'stage' ? large?.entries : undefined)}
+    {const hasBegun = $derived(new Steady(player, () => !player.isAtPrompt))}
     <KeyActions
+      {player}
       verbs={{ Get: (key) => player.act({ do: 'get', key, ...(entries && { entries }) }) }}
       idleVerbs={0}
       maxlength={KEY_CHARACTERS_MAX}
       {key}
     />
-    {#if tab === 'stage' && !player.isAtPrompt}
+    {#if hasBegun.value && tab === 'stage'}
       <SelectField
         label="Keys"
         options={[STOCK.length, ...LARGE_SIZES]}

@@ -3,11 +3,11 @@
 import { untrack } from 'svelte';
 import SqlEditor from '../../../kit/draw/sql/editor/SqlEditor.svelte';
 import { cssPercent } from '../../../kit/ui/format.ts';
-import { SuggestedValue } from '../../../kit/ui/suggested-value.svelte.ts';
 import type { Tables } from '../../../kit/worlds/sql/answer-schema.ts';
 import { TEXT_LENGTH_MAX } from '../actions.ts';
 import { costText, excerptOf, statusOf, suggestionsOf, summaryOf, verdictOf } from '../advice.ts';
 import type { Cost, Tuning } from '../events.ts';
+import { SuggestedValue } from './suggested-value.svelte.ts';
 
 interface Props {
   tuning: Tuning;

@@ -58,10 +58,11 @@ test('a write in the middle of the run starts a new branch', { tag: '@phone' }, 
   const figure = await startFigure(page, 'replication');
   const { length, hash } = await moment(figure);
   await seek(figure, length - 20);
-  await act(figure, /^Put x = /, hasTouch);
+  await act(figure, 'Put x = 1', hasTouch);
   expect((await moment(figure)).hash).not.toBe(hash);
   await press(figure.getByRole('tab', { name: 'Logs' }), hasTouch);
-  await expect(figure.locator('.log [title="x = 2"]').first()).toBeVisible();
+  // Five servers have the first write.
+  await expect(figure.locator('.log [title="x = 1"]').nth(5)).toBeVisible();
   expect(trouble).toEqual([]);
 });
 

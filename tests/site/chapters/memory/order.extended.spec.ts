@@ -55,7 +55,7 @@ test('a cue replaces the range that the reader typed', {
   await toTheEnd(figure);
   await expect(taken(figure)).toHaveText([/eve/, /flo/]);
   await press(page.getByRole('button', { name: 'a range with one key' }), hasTouch);
-  await expect(figure.getByLabel('from')).toHaveValue('c');
+  await expect(figure.getByLabel('from')).toHaveValue('e');
   expect(trouble).toEqual([]);
 });
 

@@ -93,7 +93,7 @@ test('pointing shows a search at once, and leaves the run alone', { tag: '@phone
   await press(list.getByRole('button', { name: 'Insert' }), hasTouch);
   await pointAt('d');
   await expect(token).toHaveText('u');
-  await expect(list.getByLabel('Key', { exact: true })).toHaveValue('u');
+  await expect(list.getByLabel('Key', { exact: true })).toHaveValue('q');
   await expect(list.getByRole('button', { name: 'Find' })).toBeHidden();
   await toTheEnd(list);
   await expect(count(list)).toHaveText(['4', '11']);

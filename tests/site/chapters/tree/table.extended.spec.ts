@@ -111,7 +111,9 @@ test('the opening view looks up a typed key in the table that it shows', { tag: 
   await expect(memory).toContainText('result: 12');
   await figure.getByRole('tab', { name: 'Prefixes' }).click();
   await press(figure.locator('[data-part="key:crab:king"]'), hasTouch);
-  await expect(figure.getByRole('textbox')).toHaveValue('crab:king');
+  await toTheEnd(figure);
+  await expect(captionOf(figure)).toContainText('crab:king');
+  await expect(figure.getByRole('textbox')).toHaveValue('crab:000001');
 });
 
 test('the metadata follows the last block, and a key that is too long is refused', {

@@ -19,10 +19,6 @@ export class SuggestedValue<T> {
     this.#edit = { value };
   }
 
-  get isEdited(): boolean {
-    return this.#edit !== undefined;
-  }
-
   /** Lets the next suggestion replace the value. */
   submit(): void {
     this.#offered = this.value;
