@@ -132,6 +132,7 @@ function dayText(day: string): string {
 
 {#snippet help()}<Hints {id} {hints} {solution} />{/snippet}
 
+<!-- svelte-ignore a11y_no_noninteractive_element_interactions (it only observes the presses on its controls) -->
 <section
   class="exercise"
   data-exercise={id}
