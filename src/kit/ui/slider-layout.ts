@@ -40,9 +40,11 @@ const LETTER_PX = 5.6;
 /** The least width of a name, and the space between two names. */
 const NAME_PX_MIN = 32;
 const NAME_GAP_PX = 6;
+/** A narrower segment is hard to tap. */
+const TAP_PX = 20;
 /** The compressed actions are at most as wide as this many open steps. */
 const COMPRESSED_STEPS = 3;
-/** Names may take more of the line: up to the first share for wider gaps, and the second to fit. */
+/** The open action may take more: up to the first share for taps and gaps, and the second for names. */
 const OPEN_SHARE = 0.75;
 const OPEN_SHARE_MAX = 0.88;
 /** Narrating takes time, so a more distant action is assumed to have a typical number of steps. */
@@ -72,7 +74,8 @@ export function slotsOf(player: AnyPlayer, opening: Opening, linePx: number): Sl
   const played = isPress ? [] : player.stepsOf(open).filter(({ isDetail }) => !isDetail);
   const wanted = Math.min(2 * compressed, COMPRESSED_STEPS);
   const named = namesShare(played, linePx);
-  const openShare = Math.max(named, Math.min(1.5 * named, OPEN_SHARE));
+  const roomy = 1.5 * named || (played.length * TAP_PX) / linePx;
+  const openShare = Math.max(named, Math.min(roomy, OPEN_SHARE));
   const share = isPress
     ? opening.share * (wanted / COMPRESSED_STEPS)
     : Math.min(wanted / (wanted + played.length || 1), 1 - openShare);

@@ -277,7 +277,7 @@ test('a drag through the append shows what a power cut leaves at each moment', {
       .locator('.scrubber-segment')
       .nth(PHASES.indexOf(phase))
       .boundingBox())!;
-    await page.mouse.move(track.x + track.width - 8, track.y + track.height / 3);
+    await page.mouse.move(segment.x - segment.width / 2, track.y + track.height / 3);
     await page.mouse.down();
     await page.mouse.move(segment.x + segment.width / 2, track.y + track.height / 3, { steps: 4 });
     await page.mouse.up();
