@@ -282,6 +282,9 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   }
   /** The step at which Back stops, unless the start comes first. */
   get previousStep(): Step | undefined {
+    // The prompt covers the sentence of the step that ends there.
+    const covered = this.#isPrompting && this.#narration.endingAt(this.#cursor);
+    if (covered && covered.end > this.start) return covered;
     const position = this.#position;
     const isStep = typeof position === 'object';
     const isInside = this.nextStep === position;

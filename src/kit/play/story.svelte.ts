@@ -87,7 +87,7 @@ export class Story {
     return this.#presses?.some(({ continues }) => !continues) ?? false;
   }
   get isPastPrompt(): boolean {
-    const { step, cursor, openedAt } = this.#player;
+    const { currentStep: step, cursor, openedAt } = this.#player;
     return cursor > openedAt || (cursor === openedAt && !!step && this.#followsPrompt(step));
   }
   /** True if Back has restored the run on display, which a press had replaced. */

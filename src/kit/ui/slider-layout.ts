@@ -32,8 +32,8 @@ export type Opening =
   { readonly action: number } | { readonly end: number; readonly share: number };
 
 export const PHONE_LINE_PX = 130;
-/** The prompt stands a little after the step that ends there, so that Step to it moves the thumb. */
-export const PROMPT = 0.06;
+/** The prompt stands this far after the step that ends there, so that the thumb moves between them. */
+export const PROMPT = 0.03;
 /** A narrower line, as on a phone, has only the current name. */
 const NAMES_PX_MIN = 210;
 const LETTER_PX = 5.6;
@@ -79,10 +79,8 @@ export function slotsOf(player: AnyPlayer, opening: Opening, linePx: number): Sl
   const share = isPress
     ? opening.share * (wanted / COMPRESSED_STEPS)
     : Math.min(wanted / (wanted + played.length || 1), 1 - openShare);
-  const room = !isPress && player.hasPrompt && player.openedAt === length ? 1 - PROMPT : 1;
-  const widths = weights.map(
-    (weight, nth) =>
-      room * (actions[nth]?.action === open ? 1 - share : (share * weight) / (compressed || 1)),
+  const widths = weights.map((weight, nth) =>
+    actions[nth]?.action === open ? 1 - share : (share * weight) / (compressed || 1),
   );
   return place(actions, widths).filter(({ from, to }) => from < to);
 }
@@ -97,7 +95,10 @@ export function segmentsOf(player: AnyPlayer, slot: Slot, isOpen: boolean): Segm
     steps: all.filter(({ index }) => index > (played[nth - 1]?.index ?? -1) && index <= step.index),
   }));
   const weights = isOpen ? namesPx(played) : segments.map(({ steps }) => steps.length);
-  const widths = weights.map((weight) => ((slot.to - slot.from) * weight) / sum(weights));
+  const width = slot.to - slot.from;
+  const hasPrompt = player.hasPrompt && slot.end === player.openedAt && slot.first < slot.end;
+  const room = width - (hasPrompt ? Math.min(PROMPT, width / (all.length + 1)) : 0);
+  const widths = weights.map((weight) => (room * weight) / sum(weights));
   return place(segments, widths, slot.from);
 }
 

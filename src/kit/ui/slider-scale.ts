@@ -73,7 +73,7 @@ export class StepScale implements Scale {
     this.#slots = slotsOf(player, opening, linePx);
     if ('end' in opening)
       this.#press = {
-        from: (this.#slots.at(-1)?.to ?? 0) * (1 + PROMPT),
+        from: this.#slots.at(-1)?.to ?? 0,
         to: 1,
         first: opening.end,
         end: Infinity,
@@ -114,9 +114,9 @@ export class StepScale implements Scale {
     else if (value === 0) player.seek(player.start);
     else if (segment) this.#moveIn(segment, slot, partOf(segment, value), gesture);
     else if (slot) player.seek(slot.end);
-    else {
-      player.seek(Math.min(this.#press?.first ?? Infinity, player.length));
-      if (this.#press && partOf(this.#press, value) > SNAP) this.#stepper.forward();
+    else if (this.#press) {
+      player.seek(Math.min(this.#press.first, player.length));
+      if (partOf(this.#press, value) > SNAP) this.#stepper.forward();
     }
   }
 
@@ -144,10 +144,10 @@ export class StepScale implements Scale {
   get #valueOutsideSteps(): number {
     const { cursor, start, isAtPrompt, nextStep } = this.#player;
     if (cursor <= start) return 0;
-    if (!isAtPrompt) return Math.min(this.valueAt(cursor), VALUES);
-    if (this.#press) return valueIn(this.#press, 0);
-    const next = this.#segmentOf(nextStep);
-    return next ? valueIn(next, Math.max(partAt(next, cursor), PROMPT)) : VALUES;
+    const slot = this.#slots.find(({ end }) => cursor <= end);
+    const next = isAtPrompt && slot?.end !== cursor && this.#segmentOf(nextStep);
+    if (next) return valueIn(next, partAt(next, cursor) + PROMPT);
+    return isAtPrompt && slot ? valueIn(slot, 1) : Math.min(this.valueAt(cursor), VALUES);
   }
 
   #segmentsIn(slot: Slot): readonly Segment[] {

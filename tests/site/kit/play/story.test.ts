@@ -158,6 +158,13 @@ test('Step stops at the premise of a prediction while the reader can answer it',
   expect(press('forward')).toEqual(['begin 4']);
 });
 
+test('Back from the prompt visits each step that Step passes on its way there', () => {
+  const { player, press } = figureOf(1);
+  const back = press('back', 3);
+  expect(press('forward', 3)).toEqual([back[1], back[0], PROMPT]);
+  expect(player.isAtPrompt).toBe(true);
+});
+
 test('a link keeps its run, even at the position of the prompt', () => {
   const { player, press } = figureOf(1);
   player.visit({ ...scriptOf(narrated), actions: [write(3), write(9)] }, 5);
