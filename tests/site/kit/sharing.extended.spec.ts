@@ -1,10 +1,10 @@
 // Tests the options that Share opens, and what the recipient of a shared exercise sees.
 
 import { expect, test } from '@playwright/test';
-import { election } from '../../../src/chapters/distribution/election/scenario.ts';
-import { expectCaptionAfter } from '../../support/browser/captions.ts';
+import { captionText, captionOf as toCaption } from '../../../src/kit/play/caption.ts';
 import {
   captionOf,
+  type Hooked,
   openElsewhere,
   openShare,
   startExercise,
@@ -104,7 +104,7 @@ test('a shared solution does not solve the exercise for its recipient', async ({
   await other.context().close();
 });
 
-test('a link that is shared partway through a step opens with that step’s sentence', async ({
+test('a link that is shared partway through a step opens at that moment, with its phrase', async ({
   page,
   browser,
 }) => {
@@ -115,12 +115,17 @@ test('a link that is shared partway through a step opens with that step’s sent
   await figure.getByRole('button', { name: 'Crash the leader' }).click();
   await page.clock.runFor(1500);
   const other = await openElsewhere(browser, await openShare(figure));
-  await expectCaptionAfter(captionOf(figure), election, [{ do: 'crash', node: 4 }], 1);
-  await expectCaptionAfter(
-    captionOf(await startFigure(other, 'election')),
-    election,
-    [{ do: 'crash', node: 4 }],
-    1,
+  const copy = await startFigure(other, 'election');
+  const [sent, received] = await Promise.all(
+    [figure, copy].map((one) =>
+      one.evaluate((root) => {
+        const { nowTicks, currentStep } = (root as unknown as Hooked).ferrisFigure;
+        return { ticks: Math.floor(nowTicks), phrase: currentStep!.phrase! };
+      }),
+    ),
   );
+  expect(received).toEqual(sent);
+  for (const one of [figure, copy])
+    await expect(captionOf(one)).toHaveText(captionText(toCaption(sent!.phrase)));
   await other.context().close();
 });

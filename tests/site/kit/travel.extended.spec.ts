@@ -115,6 +115,9 @@ test('a moving object is not measured on every frame', async ({ page }) => {
     const player = (root as unknown as Hooked).ferrisFigure;
     const { step } = player.between!;
     const entry = root.querySelector('[data-in="unsynced"]')!;
+    // A transition that ends is a reason to measure again.
+    await Promise.allSettled(root.getAnimations({ subtree: true }).map(({ finished }) => finished));
+    await new Promise(requestAnimationFrame);
     let count = 0;
     entry.getBoundingClientRect = () => new DOMRect(count++);
     for (let tenths = 2; tenths < 10; tenths++) {

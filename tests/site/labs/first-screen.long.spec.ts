@@ -67,7 +67,10 @@ for (const viewport of SIZES) {
         await expectOnFirstScreen(button);
         await expect(changed).toHaveCount(0);
         await button.click();
-        await expectOnFirstScreen(changed);
+        // On a phone, this press scrolls the map into view, under a button that stays in place.
+        if (path === 'lab/database/' && viewport === SHORT_PHONE)
+          await expect(changed).toBeInViewport({ ratio: 0.99 });
+        else await expectOnFirstScreen(changed);
       });
     }
 
