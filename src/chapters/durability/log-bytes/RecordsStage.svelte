@@ -205,7 +205,7 @@ $effect(() => {
 <style>
 .stage {
   display: grid;
-  grid-template: minmax(7rem, auto) auto 1.5rem / minmax(0, 1fr);
+  grid-template: minmax(11.375rem, auto) auto 1.5rem / minmax(0, 1fr); /* also without a record */
   gap: var(--space-2);
 
   & > :global(:is(.close-up, .path)) {

@@ -73,13 +73,6 @@ $effect(() => {
 /** The text beside the figure discusses gets and deletes once there is a table. */
 const offersAll = $derived(hasBegun || (player.isFollowing && player.state.tables.length > 0));
 
-/** Put is last, so it stays at the end of the row when the others appear. */
-const row = $derived(
-  buttons
-    .filter(({ action }) => offersAll || OPENING.includes(action.do))
-    .sort((a, b) => Number(a.action.do === 'put') - Number(b.action.do === 'put')),
-);
-
 const scene = $derived(sceneOf(player));
 const { cursor, state: drawn } = $derived(scene);
 const copies = $derived(copiesOf(player.run.history));
@@ -138,11 +131,11 @@ function act(action: MemtableAction): void {
       onsubmit={(event) => event.preventDefault()}
       onfocusin={({ target }) => (staysBegun ||= target instanceof HTMLInputElement)}
     >
-      {#each row as button, nth (VERBS[button.action.do])}
+      {#each buttons.filter(({ action }) => offersAll || OPENING.includes(action.do)) as button (VERBS[button.action.do])}
         {const { action, unavailable } = $derived(button)}
         {const verb = $derived(VERBS[action.do])}
         {const label = $derived(button.label ?? verb ?? memtable.label(action))}
-        {#if nth === 1}
+        {#if action.do === 'put'}
           <TextField
             label="Key"
             maxlength={KEY_LENGTH_MAX}
@@ -226,6 +219,11 @@ form :global(label) {
 @container figure (width < 30rem) {
   .begun {
     gap: var(--space-1);
+  }
+
+  /* The row is full, so Put keeps its place at the end when the others appear. */
+  [type='submit'] {
+    order: 1;
   }
 
   form :global(input.control) {
