@@ -1,4 +1,4 @@
-// What a figure in full screen and an embedded figure have in common: nothing else is on the screen.
+// The size and the keys of a figure that has the screen to itself, in full screen or as an embed.
 
 import { controlByKey } from '../play/keys.ts';
 import type { Playback, Stepper } from '../play/playback.svelte.ts';

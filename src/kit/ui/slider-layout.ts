@@ -5,7 +5,7 @@
 //     ─┬┬─┬──┬───┬────┼──────────┼───────▮··┼··········┼·········┼···┬··┬·
 //                        Encode      Write      Sync      Recover
 //
-// Where Step would make a press, an empty segment at the end takes the place of the open action.
+// If Step would make a press, an empty segment at the end takes the place of the open action.
 
 import type { AnyPlayer } from '../play/player.svelte.ts';
 import { isSameStep, type Step } from '../play/steps.ts';
