@@ -119,7 +119,9 @@ function onsubmit(event: SubmitEvent): void {
     <RecordsStage
       state={shown}
       {position}
-      next={player.isAtPrompt || player.isAtEnd ? [key, value] : undefined}
+      next={player.isAtPrompt || (player.isAtEnd && player.cursor !== player.openedAt)
+        ? [key, value]
+        : undefined}
       {selected}
       {showsFields}
       isQuiet={player.isAtPrompt}

@@ -111,6 +111,7 @@ const EVENTS: Descriptions<BloatEvent, BloatState> = {
 
 export const bloat = defineScenario<BloatWorld, BloatAction, BloatState, BloatEvent>({
   id: 'bloat',
+  setupCount: 2,
   script: [
     ROUND,
     ROUND,

@@ -81,8 +81,8 @@ test('one crash stops two-phase commit', { tag: '@phone' }, async ({ page, hasTo
   await page.goto(PAGE);
   const figure = await startFigure(page, 'two-phase');
   await toTheEnd(figure);
-  await press(figure.getByRole('button', { name: 'Step back' }), hasTouch);
-  await press(figure.getByRole('button', { name: 'Step back' }), hasTouch);
+  for (let presses = 0; presses < 3; presses++)
+    await press(figure.getByRole('button', { name: 'Step back' }), hasTouch);
   await press(figure.getByRole('button', { name: 'Crash C' }), hasTouch);
   await toTheEnd(figure);
   const verdict = verdictOf(page, 'commit/block-two-phase');
