@@ -284,7 +284,8 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   get previousStep(): Step | undefined {
     // The prompt covers the sentence of the step that ends there.
     const covered = this.#isPrompting && this.#narration.endingAt(this.#cursor);
-    if (covered && covered.end > this.start) return covered;
+    const isDistinct = covered && captionText(covered.caption) !== captionText(this.#prompt);
+    if (isDistinct && covered.end > this.start) return covered;
     const position = this.#position;
     const isStep = typeof position === 'object';
     const isInside = this.nextStep === position;
