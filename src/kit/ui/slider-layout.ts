@@ -72,13 +72,13 @@ export function slotsOf(player: AnyPlayer, opening: Opening, linePx: number): Sl
   });
   const compressed = sum(weights);
   const played = isPress ? [] : player.stepsOf(open).filter(({ isDetail }) => !isDetail);
-  const wanted = Math.min(2 * compressed, COMPRESSED_STEPS);
-  const named = namesShare(played, linePx);
-  const roomy = 1.5 * named || (played.length * TAP_PX) / linePx;
-  const openShare = Math.max(named, Math.min(roomy, OPEN_SHARE));
+  const compressedSteps = Math.min(2 * compressed, COMPRESSED_STEPS);
+  const namesMin = namesShare(played, linePx);
+  const preferredShare = 1.5 * namesMin || (played.length * TAP_PX) / linePx;
+  const openShare = Math.max(namesMin, Math.min(preferredShare, OPEN_SHARE));
   const share = isPress
-    ? opening.share * (wanted / COMPRESSED_STEPS)
-    : Math.min(wanted / (wanted + played.length || 1), 1 - openShare);
+    ? opening.share * (compressedSteps / COMPRESSED_STEPS)
+    : Math.min(compressedSteps / (compressedSteps + played.length || 1), 1 - openShare);
   const widths = weights.map((weight, nth) =>
     actions[nth]?.action === open ? 1 - share : (share * weight) / (compressed || 1),
   );

@@ -11,7 +11,7 @@ import type { Story } from '../play/story.svelte.ts';
 import { type Opening, PHONE_LINE_PX } from './slider-layout.ts';
 import { eventScale, type Scale, StepScale, VALUES } from './slider-scale.ts';
 
-interface Wishes {
+interface Context {
   /** Set if this position should have the scale of events. */
   readonly countsEvents: boolean;
   /** Set if Step would make a press here. */
@@ -33,14 +33,14 @@ export class Slider {
   widthPx = $state(PHONE_LINE_PX);
   readonly #player: AnyPlayer;
   readonly #story: Story;
-  readonly #wishes: () => Wishes;
+  readonly #context: () => Context;
   #releaseCount = $state(0);
   #latest: View | undefined;
   #shown = VALUES;
 
   readonly #view: View = $derived.by(() => {
     const { run, attempt, playing, isAtPrompt, openedAt } = this.#player;
-    const { countsEvents, beginsPress } = this.#wishes();
+    const { countsEvents, beginsPress } = this.#context();
     const keys = [run, attempt, this.#releaseCount];
     const hasNoPress = this.#story.isPastPrompt || (isAtPrompt && !beginsPress);
     const { opening } = this.#latest ?? {};
@@ -59,10 +59,10 @@ export class Slider {
       : eventScale(this.#player);
   });
 
-  constructor(player: AnyPlayer, story: Story, wishes: () => Wishes) {
+  constructor(player: AnyPlayer, story: Story, context: () => Context) {
     this.#player = player;
     this.#story = story;
-    this.#wishes = wishes;
+    this.#context = context;
   }
 
   get scale(): Scale {
@@ -81,14 +81,14 @@ export class Slider {
     const { scale } = this;
     const action = scale instanceof StepScale ? scale.compressedAt(value) : undefined;
     const isCompressed = action !== undefined && action === this.#player.currentStep?.action;
-    if (isCompressed || this.countsEvents !== this.#wishes().countsEvents) this.#releaseCount++;
+    if (isCompressed || this.countsEvents !== this.#context().countsEvents) this.#releaseCount++;
   }
 
   #choose(): Opening {
     const { run, isMoving, isAtPrompt, openedAt, currentStep, nextStep, start } = this.#player;
     const isRestored = this.#story.isRestored && !isMoving && this.#latest?.keys[0] !== run;
     const share = Math.min(BEFORE_PRESS, isRestored ? (this.#shown / VALUES) * KEPT_BY_BACK : 1);
-    if (isAtPrompt && this.#wishes().beginsPress) return { end: openedAt, share };
+    if (isAtPrompt && this.#context().beginsPress) return { end: openedAt, share };
     if (isRestored) return { end: Infinity, share };
     const isSetup =
       currentStep &&

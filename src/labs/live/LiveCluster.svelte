@@ -149,7 +149,7 @@ async function zoomOut(): Promise<void> {
 
 const act = (...chosen: DatabaseAction[]): void => void player.act(...chosen);
 
-/** Where the actions are pinned over the map (live.css), a press also uncovers the map. */
+/** Applies the actions, and scrolls the map into view if their buttons cover it (live.css). */
 function actOnMap(...chosen: DatabaseAction[]): void {
   act(...chosen);
   const { position } = getComputedStyle(root.querySelector('.live-actions') as Element);

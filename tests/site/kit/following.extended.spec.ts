@@ -263,7 +263,9 @@ test('a link to a short section shows that section’s picture', async ({ page }
   );
 });
 
-test('an exercise after a skipped prediction stands beside its own figure', async ({ page }) => {
+test('an exercise after a skipped prediction shows its own figure in the margin', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1440, height: 790 });
   await page.goto('distribution/ranges/');
   const exercise = page.locator('.exercise', { hasText: 'Bring the busiest server' });
@@ -271,7 +273,7 @@ test('an exercise after a skipped prediction stands beside its own figure', asyn
   await expect(exercise.locator('.figure')).toHaveAttribute('data-beside');
 });
 
-test('an exercise that is wholly in a short window stands beside its own figure', async ({
+test('an exercise that is wholly in a short window shows its own figure in the margin', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 650 });
