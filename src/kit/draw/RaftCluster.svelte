@@ -13,6 +13,7 @@ import '../styles/cluster.css';
 import type { Snippet } from 'svelte';
 import type { HTMLAttributes } from 'svelte/elements';
 import type { Selection } from './cluster-selection.ts';
+import { foldLabels } from './fold-labels.ts';
 import Laptop from './Laptop.svelte';
 import RaftLinks from './RaftLinks.svelte';
 import { progressOf, type RaftLayout, ringLayout, type Spot, transformOf } from './raft-layout.ts';
@@ -148,6 +149,7 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
   aria-label="Servers and messages in flight"
   style:--clients={clientIds.length}
   bind:this={root}
+  {@attach foldLabels(() => [view, layout, nowTicks, selected, isStill])}
 >
   <RaftLinks {layout} servers={serverIds} {severed} {onpartition} {onlink} {ground} />
   <div aria-hidden="true">
@@ -295,7 +297,7 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
 }
 
 /* On a phone, a label is wider than the gap between two servers of a ring. */
-.ring .message:not(.dot) {
+.ring .message:not(.dot, [data-folded]) {
   z-index: var(--label-layer, 2);
 }
 

@@ -107,6 +107,7 @@ function killOrRestart(node: number | undefined): void {
     nowTicks={run.nowTicks}
     transfers={run.transfers}
     isStill={player.isStill}
+    isShort
     reusesElements={player.playing}
     {storage}
     {selected}
@@ -233,10 +234,6 @@ header [data-control] {
   }
 
   .home-cluster :global {
-    .machine-map > .rows {
-      --unit: 0.88px;
-    }
-
     .slots > .slot {
       height: 2rem;
     }
@@ -247,14 +244,6 @@ header [data-control] {
 
     .slots p {
       line-height: 1rem;
-    }
-
-    .rows > .legend {
-      position: absolute;
-      top: calc(var(--storage-top) - 1.25rem);
-      padding: 0;
-      background: var(--surface);
-      line-height: 1.2;
     }
   }
 }

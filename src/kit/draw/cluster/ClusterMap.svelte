@@ -9,6 +9,7 @@ import type { Transfer } from '../../worlds/database/transfers.ts';
 import { leadersOf, nodeOf } from '../../worlds/projections/cluster.ts';
 import type { MessageView } from '../../worlds/projections/cluster-network.ts';
 import type { NodeView } from '../../worlds/projections/cluster-node.ts';
+import { foldLabels } from '../fold-labels.ts';
 import Machine from '../Server.svelte';
 import { accountRanges } from './balances.ts';
 import Cables from './Cables.svelte';
@@ -216,6 +217,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
     style:--coordinator-height={ROWS.coordinators.bottom - ROWS.coordinators.top}
     style:--storage-top="calc({ROWS.storage.top} * var(--unit))"
     {@attach rovingStop}
+    {@attach foldLabels(() => [database, traffic, nowTicks, highlight, reusesElements])}
   >
     <Cables {places} {leader} {leaderOf} severed={cuts} {oncable} {nameOf} />
     <Flights

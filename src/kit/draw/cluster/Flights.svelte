@@ -3,7 +3,7 @@
 // committed. Only transforms change from one frame to the next.
 import type { TransactionName } from '../../worlds/database/state.ts';
 import type { Cargo, Transit } from './cargo.ts';
-import { curveOf, type Places, type Point, pointOn, ROWS, transformOf } from './layout.ts';
+import { curveOf, type Places, pointOn, ROWS, shiftOf, transformOf } from './layout.ts';
 import { assignSprites, type Sprite, SpriteMover } from './sprites.ts';
 
 interface Props {
@@ -73,11 +73,13 @@ const inFront = $derived.by(layerOf((cargo) => !isBehind(cargo)));
 let box: DOMRectReadOnly | undefined = $state.raw();
 
 /** Browsers restyle plain pixels much faster than the relative units that the poster needs. */
-function transformAt(point: Point): string {
-  if (box === undefined) return transformOf(point);
+function transformAt({ message, curve, limit }: Flight): string {
+  const part = Math.min(progressOf(message), limit);
+  const point = pointOn(curve, part);
+  if (box === undefined) return `${transformOf(point)} ${shiftOf(curve, part)}`;
   const x = (point.x * box.width) / 100;
   const y = (point.y * box.height) / ROWS.storage.top;
-  return `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px) translate(-50%, -50%)`;
+  return `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px) translate(-50%, -50%) ${shiftOf(curve, part)}`;
 }
 
 function progressOf(message: Message): number {
@@ -87,9 +89,6 @@ function progressOf(message: Message): number {
   return Math.min(Math.max(fraction, 0), 1) * (isBlocked(message) ? 0.5 : 1);
 }
 
-const positionOf = ({ message, curve, limit }: Flight): Point =>
-  pointOn(curve, Math.min(progressOf(message), limit));
-
 /** Returns an attachment that positions a layer's elements while they are being reused. */
 const moves = (sprites: () => Sprites) => (layer: HTMLElement) => {
   if (!reusesElements) return undefined;
@@ -97,7 +96,7 @@ const moves = (sprites: () => Sprites) => (layer: HTMLElement) => {
   $effect(() => {
     for (const [index, { flight }] of sprites().entries()) {
       const element = layer.children[index];
-      if (element) mover.move(element, flight ? transformAt(positionOf(flight)) : PARKED);
+      if (element) mover.move(element, flight ? transformAt(flight) : PARKED);
     }
   });
   return () => mover.release();
@@ -122,7 +121,7 @@ function follow(flight: Flight | undefined): void {
       ]}
       data-cargo={model.cargo.kind}
       aria-hidden="true"
-      style:transform={reusesElements ? undefined : transformAt(positionOf(model))}
+      style:transform={reusesElements ? undefined : transformAt(model)}
       onclick={() => follow(sprites[place]?.flight)}
     >
       {model.cargo.label}
@@ -176,6 +175,7 @@ function follow(flight: Flight | undefined): void {
 }
 
 [data-cargo='pending'] {
+  --m: var(--x-intent);
   background: var(--f-value);
   border-color: var(--x-intent);
   color: var(--f-value-ink);
@@ -187,6 +187,7 @@ function follow(flight: Flight | undefined): void {
 }
 
 [data-cargo='aborted'] {
+  --m: var(--wrong);
   background: var(--surface);
   border-color: var(--wrong);
   color: var(--wrong);

@@ -30,6 +30,7 @@ export const ROWS = {
 export const COORDINATOR_WIDTH = 23;
 /** The depth of the bend by which a cable passes the other machines of its row. */
 const DIP = 26;
+const SHIFT_PERCENT = 32;
 /** The cables to storage fan out this low, which leaves a lane for the outer coordinators' cable. */
 const FAN_Y = ROWS.storage.top - 10;
 
@@ -81,6 +82,12 @@ export function pointOn([a, b, c, d]: Curve, t: number): Point {
   const along = (axis: keyof Point): number =>
     s * s * s * a[axis] + 3 * s * s * t * b[axis] + 3 * s * t * t * c[axis] + t * t * t * d[axis];
   return { x: along('x'), y: along('y') };
+}
+
+/** Returns the CSS transform that keeps most of a label off the machines at the ends of its curve. */
+export function shiftOf([a, b, c, d]: Curve, t: number): string {
+  if (a.y === b.y) return `translateX(${Math.sign(d.x - a.x) * (1 - 2 * t) * SHIFT_PERCENT}%)`;
+  return `translateY(${(Math.sign(b.y - a.y) * (1 - t) + Math.sign(c.y - d.y) * t) * SHIFT_PERCENT}%)`;
 }
 
 export function pathOf(curve: Curve): string {

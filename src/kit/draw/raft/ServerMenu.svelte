@@ -1,6 +1,5 @@
 <script lang="ts">
-// Gives a drawing of a cluster a menu for the server that the reader selects. `--menu-top` sets the
-// height of the menu's middle.
+// Gives a drawing of a cluster a menu for the server that the reader selects.
 import type { Snippet } from 'svelte';
 import type { PlayerOf } from '../../play/player.svelte.ts';
 import type { ActionButton } from '../../play/scenario.ts';
@@ -25,6 +24,9 @@ interface Props {
 }
 let { player, buttonsOf, drawing }: Props = $props();
 
+/** Above a server, the gap leaves room for its crown or its tag. */
+const [GAP_BELOW_PX, GAP_ABOVE_PX] = [8, 19];
+
 let root: HTMLElement;
 /** The menu closes when time moves. */
 let selected = $derived.by((): Selection | undefined => void [player.cursor, player.run]);
@@ -43,6 +45,18 @@ function onselect(selection: Selection | undefined): void {
 function focusServer(): void {
   if (root.contains(document.activeElement))
     root.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus({ preventScroll: true });
+}
+
+/** Opens the menu below or above its server, whichever side has more room. */
+function place(menu: HTMLElement): void {
+  const server = root.querySelector<HTMLElement>(`.server[data-node="${selected?.id}"]`);
+  if (!server?.offsetParent) return;
+  const { offsetLeft: centerX, offsetTop: centerY, offsetHeight, offsetParent: scene } = server;
+  const isBelow = centerY < scene.clientHeight / 2;
+  const distance = (offsetHeight + menu.offsetHeight) / 2;
+  const left = Math.min(centerX - menu.offsetWidth / 2, scene.clientWidth - menu.offsetWidth);
+  menu.style.left = `${Math.max(0, left)}px`;
+  menu.style.top = `${centerY + (isBelow ? distance + GAP_BELOW_PX : -distance - GAP_ABOVE_PX)}px`;
 }
 
 function onkeydown(event: KeyboardEvent): void {
@@ -78,7 +92,12 @@ function onpointerdown({ target }: PointerEvent): void {
         },
       })),
     )}
-    <div class="server-menu" role="group" aria-label="Server {letterOf(selected.id)}">
+    <div
+      class="server-menu"
+      role="group"
+      aria-label="Server {letterOf(selected.id)}"
+      {@attach place}
+    >
       <Actions {player} {buttons} isSecondary />
     </div>
   {/if}
@@ -87,8 +106,8 @@ function onpointerdown({ target }: PointerEvent): void {
 <style>
 div.server-menu {
   z-index: 3;
-  inset: var(--menu-top, 54%) auto auto 50%;
-  translate: -50% -50%;
+  width: max-content;
+  translate: 0 -50%;
   padding: var(--space-1);
   background: var(--surface);
   border-radius: 6px;
