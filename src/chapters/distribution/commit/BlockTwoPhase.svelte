@@ -17,7 +17,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   check={blocksTwoPhase}
   hints={[
     'A participant that hasn’t voted can still abort on its own. A participant that has voted yes cannot.',
-    'Press Back until both participants have voted, and then crash C.',
+    'Press Step until both participants have voted, and then crash C.',
   ]}
   solution={{
     actions: BLOCKED,
@@ -25,8 +25,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       'Crash the coordinator after both participants have voted, but before either learns the decision.',
   }}
   question="When does a crash of C block the others?"
-  stageHeight="18.5rem"
+  stageHeight="20rem"
   {children}
 >
-  {#snippet stage({ state })}<Stage {state} />{/snippet}
+  {#snippet stage(player)}<Stage {player} />{/snippet}
 </FigureExercise>

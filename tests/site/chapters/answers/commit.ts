@@ -41,7 +41,7 @@ export const blocks = answers<readonly TwoPhaseAction[]>({
     ],
     'too late': [[...twoPhase.script, crashed(coordinator)], 'No participant is waiting for C'],
     'too early': [[start, after(5), crashed(coordinator)], 'No participant is waiting for C'],
-    'a participant': [[start, after(32), crashed(1)], 'A is down. The goal is'],
+    'a participant': [[start, after(90), crashed(1)], 'A is down. The goal is'],
     'it comes back': [[...BLOCKED, switchOf(coordinator, true).action], 'Every server is up.'],
   },
 });

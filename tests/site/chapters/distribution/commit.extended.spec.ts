@@ -3,6 +3,7 @@
 
 import { expect, test } from '@playwright/test';
 import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
+import type { AnyPlayer } from '../../../../src/kit/play/player.svelte.ts';
 import {
   predict,
   press,
@@ -80,15 +81,35 @@ test('one crash stops two-phase commit', { tag: '@phone' }, async ({ page, hasTo
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'two-phase');
-  await toTheEnd(figure);
-  for (let presses = 0; presses < 3; presses++)
-    await press(figure.getByRole('button', { name: 'Step back' }), hasTouch);
-  await press(figure.getByRole('button', { name: 'Crash C' }), hasTouch);
+  for (const words of ['to prepare', 'votes yes']) {
+    await press(figure.getByRole('button', { name: 'Step forward' }), hasTouch);
+    await expect(figure.locator('.figure-caption')).toContainText(words);
+  }
+  await expect(figure.getByRole('button', { name: /^Drop yes/ })).toHaveCount(2);
+  await press(figure.locator('.figure-stage').getByRole('button', { name: 'Crash C' }), hasTouch);
   await toTheEnd(figure);
   const verdict = verdictOf(page, 'commit/block-two-phase');
   await expect(verdict).toContainText('Both accounts stay locked');
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   expect(trouble).toEqual([]);
+});
+
+test('a dropped vote aborts the transfer, and opens both locks', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'two-phase');
+  await figure.evaluate((root) => {
+    const player = (root as unknown as { ferrisFigure: AnyPlayer }).ferrisFigure;
+    player.showStep(player.stepsOf(1)[1]!);
+  });
+  await expect(figure.getByRole('img', { name: 'locked', exact: true })).toHaveCount(2);
+  await press(figure.getByRole('button', { name: 'Drop yes from B to C' }), hasTouch);
+  await expect(figure.getByRole('button', { name: 'yes from B to C, dropped' })).toBeVisible();
+  await toTheEnd(figure);
+  await expect(figure.getByRole('img', { name: 'unlocked' })).toHaveCount(2);
+  await expect(figure.locator('.account b')).toHaveText(['$100', '$100']);
 });
 
 test('stopping a replicated log takes two crashes', { tag: '@phone' }, async ({

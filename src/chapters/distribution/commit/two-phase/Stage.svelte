@@ -1,135 +1,120 @@
 <script lang="ts">
-// The stage of the two-phase commit figures: the coordinator, the participants with their accounts,
-// and between them the messages of the latest transaction.
+// The stage of the two-phase commit figures: the coordinators above the participants, each with its
+// log. Pressing a server crashes or restarts it.
 
+import Log from '../../../../kit/draw/Log.svelte';
 import Server from '../../../../kit/draw/Server.svelte';
-import { letterOf } from '../../../../kit/worlds/nodes.ts';
-import { nodeOf } from '../../../../kit/worlds/projections/cluster.ts';
-import type { MessageView } from '../../../../kit/worlds/projections/cluster-network.ts';
-import { OPENING_BALANCE } from '../bank.ts';
-import { ANN, accountName, BOB, COORDINATOR } from './actions.ts';
-import { inDoubt, type TwoPhaseState } from './projection.ts';
-import { PARTICIPANTS } from './world.ts';
+import type { PlayerOf } from '../../../../kit/play/player.svelte.ts';
+import { COORDINATOR, labelTwoPhase, switchOf } from './actions.ts';
+import Messages from './Messages.svelte';
+import { inDoubt, isDown } from './projection.ts';
+import type { twoPhase } from './scenario.ts';
+import { ANN, COORDINATORS } from './world.ts';
 
-let { state: now }: { state: TwoPhaseState } = $props();
+let { player }: { player: PlayerOf<typeof twoPhase> } = $props();
 
-const active = $derived(now.latest?.node ?? COORDINATOR);
-const isDown = (node: number) => nodeOf(now.cluster, node)?.machine === 'down';
+const now = $derived(player.state);
+/** The second coordinator appears with its first request. */
+const coordinators = $derived(
+  COORDINATORS.filter(
+    (node) => node === COORDINATOR || now.cluster.network.messages.some(({ to }) => to === node),
+  ),
+);
 
-/** Returns the messages between a participant and the active coordinator, without repetitions. */
-function messagesOf(node: number): MessageView[] {
-  const own = now.cluster.network.messages.filter(
-    ({ entry, from, to }) =>
-      entry > (now.latest?.index ?? 0) && [node, active].every((one) => one === from || one === to),
-  );
-  return [...new Map(own.map((message) => [message.name, message])).values()];
+function serverOf(node: number) {
+  const { action } = switchOf(node, isDown(now, node));
+  const [description, onselect] = [labelTwoPhase(action), () => player.act(action)];
+  return { node, isDown: isDown(now, node), isTabStop: true, description, onselect };
 }
-
-function textOf({ name, note }: MessageView): string {
-  if (name === 'decision') return note;
-  if (name === 'vote') return `vote ${note}`;
-  return name === 'inquire' ? 'decision?' : name;
-}
-
-/** The other accounts are drawn only if the run of a share link has changed them. */
-const accountsOn = (node: number) =>
-  now.accounts.filter(
-    (one) => one.node === node && ([ANN, BOB].includes(one.id) || one.balance !== OPENING_BALANCE),
-  );
 </script>
 
+{#snippet log(node: number)}
+  {const own = $derived(now.records.filter((one) => one.node === node))}
+  <Log part="log-{node}" records={own.map((one) => ({ ...one, key: one.label }))} />
+{/snippet}
+
 <div class="protocol">
-  <div class="coordinators">
-    {#each new Set([COORDINATOR, active]) as node (node)}
-      <div class={{ idle: node !== active }}>
-        <Server {node} isDown={isDown(node)}>
-          <p>{node === active ? '2PC coordinator' : ''}</p>
-        </Server>
-      </div>
+  <div class="servers" style:padding-inline={coordinators.length === 1 ? '15%' : undefined}>
+    {#each coordinators as node (node)}
+      <Server {...serverOf(node)} label="2PC coordinator">{@render log(node)}</Server>
     {/each}
   </div>
-  {#each PARTICIPANTS as node (node)}
-    <ol aria-label="Messages between {letterOf(active)} and {letterOf(node)}">
-      {#each messagesOf(node) as message (message.name)}
-        <li data-fate={message.fate}>
-          {message.to === node ? '↓' : '↑'}
-          {textOf(message)}{message.fate === 'dropped' ? ' (lost)' : ''}
-        </li>
-      {/each}
-    </ol>
-  {/each}
-  {#each PARTICIPANTS as node (node)}
-    {const warning = $derived(inDoubt(now).includes(node) ? 'in doubt' : undefined)}
-    <Server {node} label="participant" {warning} isDown={isDown(node)}>
-      {#each accountsOn(node) as { id, balance, isLocked } (id)}
-        <p class={{ 'ui-bad': isLocked }}>
-          {accountName(id)} <b>${balance}</b>
-          {isLocked ? 'locked' : ''}
-        </p>
-      {/each}
-    </Server>
-  {/each}
+  <Messages {player} {coordinators} />
+  <div class="servers">
+    {#each now.accounts as { id, node, balance, isLocked: locked } (id)}
+      <Server {...serverOf(node)} label={inDoubt(now).includes(node) ? 'in doubt' : 'participant'}>
+        <div class={['account', { locked }]} data-part="account-{node}">
+          <svg viewBox="0 0 30 36" role="img" aria-label={locked ? 'locked' : 'unlocked'}>
+            <path d="M8 24V14a7 7 0 0 1 14 0v4" fill="none" data-moves />
+            <rect x="2" y="18" width="26" height="17" rx="3" />
+          </svg>
+          {id === ANN ? 'Ann' : 'Bob'} <b>${balance}</b>
+        </div>
+        {@render log(node)}
+      </Server>
+    {/each}
+  </div>
 </div>
 
 <style>
 .protocol {
+  --machine-text: var(--text-ui);
+  --log-height: 2.6rem;
+
   display: grid;
-  grid-template: auto minmax(9.5rem, auto) auto / 1fr 1fr;
-  column-gap: var(--space-4);
-  max-width: 30rem;
-  margin: var(--space-2) auto 0;
-  text-align: center;
+  grid-template-rows: auto 1fr auto;
+  max-width: 36rem;
+  height: 19rem;
+  margin: var(--space-3) auto 0;
 }
 
-.coordinators {
+.servers {
   display: flex;
-  grid-column: 1 / -1;
+  gap: var(--space-3);
+}
+
+.servers :global(.log) {
+  gap: var(--space-1);
+  margin: var(--space-1) 0 var(--space-1) 2px;
+}
+
+.servers :global(.ui-cell) {
+  place-content: center;
+  min-height: 2rem;
+  font-family: var(--font-ui);
+  font-size: clamp(var(--text-min), 2.6cqw, 1rem);
+}
+
+.account {
+  display: flex;
   gap: var(--space-2);
-}
-
-.coordinators > div {
-  flex: 1;
-}
-
-/* An idle coordinator is narrow, so that both cables lead to the active one. */
-.coordinators > .idle {
-  flex: 0 0 20%;
-}
-
-p {
+  align-items: center;
+  justify-content: center;
   padding-block: var(--space-1);
-  font-size: var(--text-ui);
+  outline-offset: -3px;
 }
 
 b {
-  font-size: var(--text-h3);
+  font-size: var(--text-h2);
 }
 
-ol {
-  display: grid;
-  gap: 3px;
-  place-content: start center;
-  padding-block: var(--space-2);
-  background: linear-gradient(var(--line-strong) 0 0) center / 2px 100% no-repeat;
+svg {
+  height: 2.5rem;
+  fill: var(--surface);
+  stroke: var(--line-strong);
+  stroke-width: 2.5;
 }
 
-li {
-  min-width: 7rem;
-  padding-inline: var(--space-2);
-  background: var(--surface);
-  border: 2px solid var(--ink-soft);
-  border-radius: 1rem;
-  font-size: var(--text-label);
-  font-weight: 700;
-  line-height: 1.2rem;
-}
-
-[data-fate='flying'] {
-  border-style: dashed;
-}
-
-[data-fate='dropped'] {
+.locked {
   background: var(--c-corrupt-wash);
-  border-color: var(--c-corrupt);
+}
+
+.locked svg {
+  fill: var(--wrong);
+  stroke: var(--wrong);
+}
+
+.account:not(.locked) path {
+  transform: translateY(-5px);
 }
 </style>

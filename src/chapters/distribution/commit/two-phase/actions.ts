@@ -1,7 +1,12 @@
 // The actions of the two-phase commit figures: transfers and crashes.
 
-import { accountsOf } from '../../../../kit/engine.ts';
-import { actionParser, integer, oneOf } from '../../../../kit/play/action-schema.ts';
+import {
+  actionParser,
+  boolean,
+  integer,
+  oneOf,
+  optional,
+} from '../../../../kit/play/action-schema.ts';
 import type { ActionButton } from '../../../../kit/play/scenario.ts';
 import { letterOf } from '../../../../kit/worlds/nodes.ts';
 import {
@@ -10,38 +15,14 @@ import {
   withTiming,
 } from '../../../../kit/worlds/raft/actions.ts';
 import { ms } from '../../../../kit/worlds/time.ts';
-import {
-  COORDINATORS,
-  PARTICIPANTS,
-  type Payment,
-  SETUP,
-  type TwoPhaseAction,
-  VERBS,
-} from './world.ts';
+import { COORDINATORS, type Payment, type TwoPhaseAction, VERBS } from './world.ts';
 
 const AMOUNT_MAX = 1000;
-const ACCOUNTS: readonly number[] = PARTICIPANTS.flatMap((id) =>
-  accountsOf(id, SETUP).map(([account]) => account),
-);
 
-export const [ANN, BOB] = [101, 201];
-const NAMES: Readonly<Record<number, string>> = {
-  [ANN]: 'Ann',
-  [BOB]: 'Bob',
-  102: 'Cy',
-  202: 'Dee',
-};
-export const accountName = (account: number): string => NAMES[account] as string;
-
-export function paymentText({ from, to, amount }: Payment): string {
-  return `$${amount} from ${accountName(from)} to ${accountName(to)}`;
-}
-
-const parsePayment = actionParser<{ do: 'pay'; coordinator: number } & Payment>({
+const parsePayment = actionParser<Payment>({
   pay: {
     coordinator: oneOf(COORDINATORS),
-    from: oneOf(ACCOUNTS),
-    to: oneOf(ACCOUNTS),
+    crashes: optional(boolean),
     amount: integer(1, AMOUNT_MAX),
   },
 });
@@ -49,31 +30,33 @@ const parsePayment = actionParser<{ do: 'pay'; coordinator: number } & Payment>(
 /** Validates untrusted input as an action. */
 export function parseTwoPhase(given: unknown): TwoPhaseAction | undefined {
   const payment = parsePayment(given);
-  if (payment === undefined) {
-    const action = parseClusterAction(given);
-    return oneOf(VERBS)(action?.do) ? (action as TwoPhaseAction) : undefined;
-  }
-  return payment.from === payment.to ? undefined : withTiming(payment, given);
+  if (payment) return withTiming(payment, given);
+  const action = parseClusterAction(given);
+  return oneOf(VERBS)(action?.do) ? (action as TwoPhaseAction) : undefined;
 }
 
 export function labelTwoPhase(action: TwoPhaseAction): string {
+  if (action.do === 'run') return 'Wait';
   if (action.do !== 'pay') return clusterLabel(action);
-  return `Send $${action.amount} through ${letterOf(action.coordinator)}`;
+  const name = letterOf(action.coordinator);
+  if (action.crashes) return `Send, then crash ${name}`;
+  return `Send $${action.amount}${action.coordinator === COORDINATOR ? '' : ` through ${name}`}`;
 }
 
 /** The virtual time that runs after a button press: enough for a transfer or two inquiries. */
-const FOR_TICKS = ms(160);
+export const FOR_TICKS = ms(230);
 
 export const WAIT: TwoPhaseAction = { do: 'run', ticks: FOR_TICKS };
 
-/** The coordinator that the reader can crash, and one that takes transfers while it is down. */
+/** The usual coordinator, and one that takes transfers while it is down. */
 export const [COORDINATOR, OTHER_COORDINATOR] = COORDINATORS as [number, number];
 
 function annPaysBob(coordinator: number, amount: number): TwoPhaseAction {
-  return { do: 'pay', coordinator, from: ANN, to: BOB, amount, forTicks: FOR_TICKS };
+  return { do: 'pay', coordinator, amount, forTicks: FOR_TICKS };
 }
 
 export const PAYMENT = annPaysBob(COORDINATOR, 30);
+export const CRASHING_PAYMENT = { ...PAYMENT, crashes: true };
 export const OTHER_PAYMENT = annPaysBob(OTHER_COORDINATOR, 10);
 
 /** Returns the crash or restart action for a server. */

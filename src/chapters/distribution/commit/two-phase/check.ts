@@ -1,18 +1,17 @@
 // The check of the exercise on blocking two-phase commit.
 
-import type { WorldEvent } from '../../../../kit/engine.ts';
 import type { Check } from '../../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../../kit/exercise/history.ts';
 import { correct, incorrect } from '../../../../kit/exercise/verdicts.ts';
 import { lettersText } from '../../../../kit/worlds/nodes.ts';
 import { inDoubt, type TwoPhaseState } from './projection.ts';
-import { PARTICIPANTS, type TwoPhaseAction } from './world.ts';
+import { type FigureEvent, PARTICIPANTS, type TwoPhaseAction } from './world.ts';
 
 export const areDown = (nodes: readonly number[]): string =>
   `${lettersText(nodes)} ${nodes.length === 1 ? 'is' : 'are'} down`;
 
 /** Passes when every participant has voted and is waiting for a decision that cannot arrive. */
-export const blocksTwoPhase: Check<HistoryResult<TwoPhaseAction, TwoPhaseState, WorldEvent>> = ({
+export const blocksTwoPhase: Check<HistoryResult<TwoPhaseAction, TwoPhaseState, FigureEvent>> = ({
   state,
 }) => {
   const { cluster } = state;

@@ -1,24 +1,31 @@
-// The state of the two-phase commit figures: the accounts and their locks, the participants that
-// are in doubt, and what the clients know.
+// The state of the two-phase commit figures: the accounts and their locks, the logs, the participants
+// that are in doubt, and what the clients know.
 
 import {
   accountsOf,
   type Balance,
   type Recorded,
   type TwoPhaseEvent,
-  type WorldEvent,
 } from '../../../../kit/engine.ts';
 import {
   type ClusterState,
   clusterProjection,
+  nodeOf,
 } from '../../../../kit/worlds/projections/cluster.ts';
-import { COORDINATORS, PARTICIPANTS, SETUP } from './world.ts';
+import { COORDINATORS, type FigureEvent, PARTICIPANTS, SETUP } from './world.ts';
 
 interface AccountView {
   readonly id: number;
   readonly node: number;
   readonly balance: number;
   readonly isLocked: boolean;
+}
+
+interface LogRecord {
+  readonly node: number;
+  readonly transaction: number;
+  readonly label: 'prepare' | 'commit' | 'abort';
+  readonly concept: 'volatile' | 'durable';
 }
 
 /** A client's request, and the outcome as far as the client knows it. */
@@ -31,6 +38,8 @@ interface RequestView {
 export interface TwoPhaseState {
   readonly cluster: ClusterState;
   readonly accounts: readonly AccountView[];
+  /** A log keeps one transaction, and a new transfer clears those that have finished. */
+  readonly records: readonly LogRecord[];
   /** The yes votes for which the participant has not learned the decision. */
   readonly doubts: readonly { readonly node: number; readonly transaction: number }[];
   readonly requests: readonly RequestView[];
@@ -45,18 +54,24 @@ export const INITIAL: TwoPhaseState = {
   accounts: PARTICIPANTS.flatMap((node) =>
     accountsOf(node, SETUP).map(([id, balance]) => ({ id, node, balance, isLocked: false })),
   ),
+  records: [],
   doubts: [],
   requests: [],
   latest: undefined,
 };
 
 /** Reports whether nothing is pending, so that running longer would change nothing. */
-export function isQuiet({ cluster, doubts, requests }: TwoPhaseState): boolean {
+export function isQuiet({ cluster, doubts, records, requests }: TwoPhaseState): boolean {
   return (
     cluster.network.messages.every(({ fate }) => fate !== 'flying') &&
     doubts.length === 0 &&
+    records.every(({ label, concept }) => label === 'abort' || concept === 'durable') &&
     requests.every(({ outcome }) => outcome !== 'pending')
   );
+}
+
+export function isDown({ cluster }: TwoPhaseState, node: number): boolean {
+  return nodeOf(cluster, node)?.machine === 'down';
 }
 
 /** Returns the participants that have voted yes and are waiting for a decision. */
@@ -64,9 +79,10 @@ export function inDoubt({ doubts }: TwoPhaseState): number[] {
   return PARTICIPANTS.filter((id) => doubts.some(({ node }) => node === id));
 }
 
-export function project(before: TwoPhaseState, entry: Recorded<WorldEvent>): TwoPhaseState {
+export function project(before: TwoPhaseState, entry: Recorded<FigureEvent>): TwoPhaseState {
   const { event, node, index } = entry;
-  const state = { ...before, cluster: cluster.project(before.cluster, entry) };
+  if (event.type === 'flight') return before;
+  const state = { ...before, cluster: cluster.project(before.cluster, { ...entry, event }) };
   switch (event.type) {
     case 'two-phase.ask': {
       const asked = { client: node, request: event.request, outcome: 'pending' } as const;
@@ -79,27 +95,55 @@ export function project(before: TwoPhaseState, entry: Recorded<WorldEvent>): Two
       );
       return { ...state, requests };
     }
-    case 'two-phase.begin':
-      return { ...state, latest: { node, index } };
+    case 'two-phase.begin': {
+      const open = state.doubts.map(({ transaction }) => transaction);
+      const records = state.records.filter(({ transaction }) => open.includes(transaction));
+      return { ...state, records, latest: { node, index } };
+    }
     case 'two-phase.prepare':
-      return withAccounts(state, node, event);
-    case 'two-phase.vote':
+      return withAccounts(withRecord(state, node, event, 'prepare'), node, event);
+    case 'two-phase.vote': {
       if (event.refusal !== undefined) return state;
-      return { ...state, doubts: [...state.doubts, { node, transaction: event.transaction }] };
+      const doubts = [...state.doubts, { node, transaction: event.transaction }];
+      return synced({ ...state, doubts }, node);
+    }
+    case 'two-phase.decide':
+      return event.commit ? withRecord(state, node, event, 'commit') : state;
+    case 'two-phase.commit':
+    case 'two-phase.coordinate':
+      return synced(state, node);
+    case 'net.send':
+      return event.name === 'acknowledge' ? synced(state, node) : state;
     case 'two-phase.apply': {
       const doubts = state.doubts.filter(
         (one) => one.node !== node || one.transaction !== event.transaction,
       );
-      return withAccounts({ ...state, doubts }, node, event);
+      const logged = withRecord(state, node, event, event.commit ? 'commit' : 'abort');
+      return withAccounts({ ...logged, doubts }, node, event);
     }
     case 'two-phase.recover': {
       const others = state.doubts.filter((one) => one.node !== node);
       const own = event.inDoubt.map((transaction) => ({ node, transaction }));
-      return withAccounts({ ...state, doubts: [...others, ...own] }, node, event);
+      return withAccounts(synced({ ...state, doubts: [...others, ...own] }, node), node, event);
     }
     default:
       return state;
   }
+}
+
+function withRecord(
+  state: TwoPhaseState,
+  node: number,
+  { transaction }: { readonly transaction: number },
+  label: LogRecord['label'],
+): TwoPhaseState {
+  const kept = state.records.filter((one) => one.node !== node || one.transaction === transaction);
+  return { ...state, records: [...kept, { node, transaction, label, concept: 'volatile' }] };
+}
+
+function synced(state: TwoPhaseState, node: number): TwoPhaseState {
+  const sync = (one: LogRecord): LogRecord => ({ ...one, concept: 'durable' });
+  return { ...state, records: state.records.map((one) => (one.node === node ? sync(one) : one)) };
 }
 
 /** Updates the locks and balances of one participant. */

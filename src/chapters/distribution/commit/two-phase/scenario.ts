@@ -1,9 +1,7 @@
-// Scenario: a two-phase commit between two servers, whose coordinator can crash at any step.
+// Scenario: a two-phase commit between two servers, in which any server can crash and any message
+// can be lost.
 
-import type { WorldEvent } from '../../../../kit/engine.ts';
 import { defineScenario } from '../../../../kit/play/scenario.ts';
-import { sentence } from '../../../../kit/play/sentence.ts';
-import { nodeOf } from '../../../../kit/worlds/projections/cluster.ts';
 import { shortenCluster } from '../../../../kit/worlds/raft/actions.ts';
 import { ms } from '../../../../kit/worlds/time.ts';
 import {
@@ -15,47 +13,46 @@ import {
   switchOf,
   WAIT,
 } from './actions.ts';
-import { INITIAL, inDoubt, isQuiet, project, type TwoPhaseState } from './projection.ts';
-import { narrateTwoPhase } from './story.ts';
-import { type TwoPhaseAction, TwoPhaseWorld } from './world.ts';
+import { INITIAL, isDown, isQuiet, project, type TwoPhaseState } from './projection.ts';
+import { narrateTwoPhase, TICKS_PER_PLAYED_MS } from './story.ts';
+import { type FigureEvent, type TwoPhaseAction, TwoPhaseWorld } from './world.ts';
 
-/** Virtual ticks per millisecond of playback, so that a transfer lasts one or two seconds. */
-const TICKS_PER_PLAYED_MS = 25;
-
-export const START: TwoPhaseAction = { do: 'run', ticks: ms(10) };
+export const START: TwoPhaseAction = { do: 'run', ticks: ms(50) };
 
 /** Both participants have voted, and the coordinator crashes before it receives the votes. */
 export const BLOCKED: readonly TwoPhaseAction[] = [
   START,
-  { ...PAYMENT, forTicks: ms(32) },
-  { do: 'crash', node: COORDINATOR, forTicks: ms(160) },
+  { ...PAYMENT, forTicks: ms(90) },
+  switchOf(COORDINATOR, false).action,
 ];
 
-export const twoPhase = defineScenario<TwoPhaseWorld, TwoPhaseAction, TwoPhaseState, WorldEvent>({
+export const twoPhase = defineScenario<TwoPhaseWorld, TwoPhaseAction, TwoPhaseState, FigureEvent>({
   id: 'two-phase',
+  version: 2,
   setupCount: 1,
   seed: 7,
   script: [START, PAYMENT],
   create: (context) => new TwoPhaseWorld(context),
   actions: { parse: parseTwoPhase, label: labelTwoPhase },
   shorten: shortenCluster,
-  atOnce: (action) => action.do !== 'run',
+  atOnce: (action) => action.do !== 'run' && action.do !== 'pay',
   ticksPerMs: TICKS_PER_PLAYED_MS,
   initial: INITIAL,
   project,
   opening:
     'Ann’s account is on A, and Bob’s is on B. A transfer must commit on both servers or on neither.',
   narrate: narrateTwoPhase,
+  events: { flight: () => 'Messages are in flight. Press one to drop it.' },
   buttons(state) {
-    const isDown = nodeOf(state.cluster, COORDINATOR)?.machine === 'down';
-    const isSuggested = isDown
-      ? state.latest?.node !== COORDINATOR || state.doubts.length === 0
-      : inDoubt(state).length > 0;
+    const isOff = isDown(state, COORDINATOR);
+    const isSuggested = isOff && (state.latest?.node !== COORDINATOR || state.doubts.length === 0);
     return [
-      { action: isDown ? OTHER_PAYMENT : PAYMENT },
-      { ...switchOf(COORDINATOR, isDown), isSuggested },
+      { action: isOff ? OTHER_PAYMENT : PAYMENT },
+      { ...switchOf(COORDINATOR, isOff), isSuggested },
       { action: WAIT, unavailable: isQuiet(state) ? 'Nothing is in flight.' : undefined },
     ];
   },
-  prompt: sentence`The transfer is ${{ concept: 'committed' }}. Press Back to see its steps, or send another. You can crash C at any step.`,
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'two-phase.ask'),
+  prompt:
+    'Send $30 from Ann to Bob. At any moment, press a server to crash it, or a message to drop it.',
 });

@@ -1,87 +1,92 @@
-// The narration of the two-phase commit figures.
+// The narration of the two-phase commit figures. Faults can come in any order, so an action is
+// divided wherever a phase begins. A step ends just before its messages arrive.
 
-import type { Recorded, WorldEvent } from '../../../../kit/engine.ts';
-import {
-  keySteps,
-  type Passage,
-  type StepDraft,
-  type StepDrafts,
-} from '../../../../kit/play/steps.ts';
+import { FIRST_CLIENT, type Recorded } from '../../../../kit/engine.ts';
+import { type Passage, STEPS_MAX, type StepDraft } from '../../../../kit/play/steps.ts';
 import { letterOf, lettersText } from '../../../../kit/worlds/nodes.ts';
-import { paymentText } from './actions.ts';
-import { inDoubt, type TwoPhaseState } from './projection.ts';
-import { PARTICIPANTS } from './world.ts';
+import { PHASES, type Phase, phaseOf } from './phases.ts';
+import { inDoubt, isDown, type TwoPhaseState } from './projection.ts';
+import { type FigureEvent, isBetweenServers, PARTICIPANTS, type TwoPhaseAction } from './world.ts';
 
-type TwoPhasePassage = Passage<unknown, TwoPhaseState, WorldEvent>;
+type TwoPhasePassage = Passage<TwoPhaseAction, TwoPhaseState, FigureEvent>;
+type Entry = Recorded<FigureEvent>;
 
-/** The weights of the events whose captions serve as steps. */
-const WEIGHTS: Partial<Record<WorldEvent['type'], number>> = {
-  'node.crash': 4,
-  'two-phase.commit': 3,
-  'two-phase.begin': 2,
-  'two-phase.vote': 1,
-};
+/** At this rate, a message travels for two seconds. */
+export const TICKS_PER_PLAYED_MS = 15;
+const ARRIVAL_MS = 400;
+const MOTION_MS_MAX = 3_000;
 
-export function narrateTwoPhase(passage: TwoPhasePassage): StepDrafts {
-  const steps = keySteps(passage, (entry) => {
-    const { event, node } = entry;
-    const isDecisive =
-      (event.type === 'node.start' && event.boot > 1) ||
-      (event.type === 'net.drop' && event.reason === 'dropped by hand') ||
-      (event.type === 'two-phase.decide' && !event.commit);
-    const weight = isDecisive ? 4 : WEIGHTS[event.type];
-    if (weight === undefined) return undefined;
-    return { caption: captionOf(passage, entry), focus: `node-${node}`, weight };
-  });
-  return [...steps.map((step) => withItsMessages(passage, step)), outcomeOf(passage.after)];
-}
-
-function captionOf(passage: TwoPhasePassage, entry: Recorded<WorldEvent>): StepDraft['caption'] {
-  const { event } = entry;
-  const name = letterOf(entry.node);
-  if (event.type === 'two-phase.begin')
-    return `${name} asks ${lettersText(event.participants)} to prepare a transfer of ${paymentText(event)}.`;
-  if (event.type === 'two-phase.vote' && event.refusal === undefined)
-    return `${name} has locked its account and logged the transfer, so it votes yes. It is in doubt until it learns the decision.`;
-  if (event.type === 'two-phase.commit')
-    return `Every vote is yes, so ${name} logs its decision to commit, and sends it to the participants.`;
-  const isLockedOut = passage.entries.some(
-    (one) => one.event.type === 'two-phase.vote' && one.event.refusal === 'account is locked',
-  );
-  if (event.type === 'two-phase.decide' && isLockedOut)
-    return `An earlier transfer still locks an account, so its participant votes no, and ${name} decides to abort.`;
-  return passage.describe(entry);
-}
-
-/** Extends a step over the messages that its event sends. */
-function withItsMessages({ entries, first }: TwoPhasePassage, step: StepDraft): StepDraft {
-  let at = step.at as Recorded<WorldEvent>;
-  for (const next of entries.slice(at.index + 1 - first)) {
-    if (next.node !== at.node || next.timeTicks !== at.timeTicks) break;
-    if (next.event.type === 'net.send') at = next;
-    else if (next.event.type.startsWith('two-phase')) break;
-  }
-  return { ...step, at };
-}
-
-function outcomeOf(state: TwoPhaseState): StepDraft {
-  const waiting = inDoubt(state);
-  if (waiting.length > 0)
+export function narrateTwoPhase(passage: TwoPhasePassage): StepDraft[] {
+  const starts = phaseStarts(passage);
+  const steps = starts.map(({ entry, phase }, nth): StepDraft => {
+    const part = passage.slice(entry.index, starts[nth + 1]?.entry.index);
+    const last = part.entries.findLast(canEndStep) ?? entry;
+    const playedMs = (last.timeTicks - entry.timeTicks) / TICKS_PER_PLAYED_MS;
     return {
-      caption: `${lettersText(waiting)} voted yes but cannot commit or abort without the decision, so the locks stay.`,
-      focus: waiting.map((node) => `node-${node}`),
+      ...PHASES[phase](part),
+      name: phase,
+      // Nothing moves before the phase unless a message is in flight, so that time is skipped.
+      from: flying(part.before).length === 0 ? part.entries[1] : undefined,
+      at: last,
+      isContinuous: true,
+      motionMs: Math.min(ARRIVAL_MS + playedMs, MOTION_MS_MAX),
     };
-  const outcome = state.requests.at(-1)?.outcome;
-  const latest = outcome ? `, and ${OUTCOMES[outcome]}` : '';
-  return {
-    caption: `No participant is in doubt${latest}.`,
-    focus: PARTICIPANTS.map((node) => `node-${node}`),
-  };
+  });
+  // An interrupted action has no outcome.
+  if (passage.action.events !== undefined && steps.length > 0) return steps;
+  const outcome = outcomeOf(passage);
+  if (steps.length < 2) return [...steps, { ...outcome, name: 'Result' }];
+  const overflow = steps.length > STEPS_MAX && { phrase: 'The servers continue', name: 'Result' };
+  return [...steps.slice(0, -1), { ...steps.at(-1), ...overflow, ...outcome, isContinuous: false }];
 }
 
-const OUTCOMES = {
-  committed: 'the latest transfer has committed',
-  aborted: 'the latest transfer has aborted',
-  unknown: 'the latest client gave up without a response',
-  pending: 'the latest client has no response yet',
-};
+/** Returns the first event of each phase. Simultaneous events share a phase. */
+function phaseStarts(passage: TwoPhasePassage): { entry: Entry; phase: Phase }[] {
+  const starts: { entry: Entry; phase: Phase }[] = [];
+  for (const entry of passage.entries) {
+    const phase = phaseOf(entry.event);
+    const last = starts.at(-1);
+    if (!phase || phase === last?.phase || entry.timeTicks === last?.entry.timeTicks) continue;
+    const isAside = phase === 'Ask' && flying(passage.stateBefore(entry)).length > 0;
+    if (!isAside) starts.push({ entry, phase });
+  }
+  return starts;
+}
+
+function flying({ cluster }: TwoPhaseState) {
+  return cluster.network.messages.filter((one) => one.fate === 'flying' && isBetweenServers(one));
+}
+
+/** The clients are not drawn, and a delivery or a power cut belongs to the phase that it begins. */
+function canEndStep({ event, node }: Entry): boolean {
+  if (event.type === 'net.deliver' || event.type.startsWith('power')) return false;
+  return event.type === 'net.send' || event.type === 'net.drop'
+    ? isBetweenServers(event)
+    : node < FIRST_CLIENT;
+}
+
+function outcomeOf(passage: TwoPhasePassage): StepDraft {
+  const { action, after } = passage;
+  const isAnyDown = after.cluster.nodes.some(({ id }) => isDown(after, id));
+  const advice = isAnyDown ? ' Press a server that is off to restart it.' : '';
+  if (action.do === 'pay' && !passage.find('two-phase.begin')) {
+    const cause = isDown(after, action.coordinator) ? 'crashed' : 'restarted';
+    const caption = `The transfer does not begin, because ${letterOf(action.coordinator)} has ${cause} since its client last heard from it.`;
+    return { caption: caption + (advice || ' Send it again.') };
+  }
+  if (after.doubts.length > 0) {
+    const doubt = `${lettersText(inDoubt(after))} voted yes but cannot commit or abort without the decision, so the locks stay.`;
+    const isRefused =
+      action.do === 'pay' && passage.find('two-phase.decide')?.event.commit === false;
+    const caption = isRefused ? `The new transfer has aborted. ${doubt}` : doubt + advice;
+    return { caption, focus: inDoubt(after).map((node) => `account-${node}`) };
+  }
+  const [ann, bob] = after.accounts.map(({ balance }) => balance);
+  const balances = `Ann has $${ann}, and Bob has $${bob}.`;
+  const ending = passage.all('two-phase.apply').at(-1) ?? passage.find('two-phase.decide');
+  if (!ending) return { caption: `No participant is in doubt.${advice}` };
+  const caption = ending.event.commit
+    ? `Both servers promised before the decision, so the transfer has committed on both. ${balances}`
+    : `The transfer has aborted, so neither account has changed. ${balances}`;
+  return { caption, focus: PARTICIPANTS.map((node) => `account-${node}`) };
+}

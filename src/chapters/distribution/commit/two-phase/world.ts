@@ -1,5 +1,8 @@
 // The world of the two-phase commit figures: two participants with accounts, two coordinators, and
-// one client per coordinator.
+// one client per coordinator, which is not drawn.
+//
+// Latencies are fixed, so that the messages to both participants travel together. Unsynced records
+// survive a crash, so that a restarted coordinator never repeats an earlier transfer's decision.
 
 import {
   coordinatorsOf,
@@ -13,6 +16,7 @@ import {
 } from '../../../../kit/engine.ts';
 import type { Context } from '../../../../kit/play/scenario.ts';
 import type { Timed } from '../../../../kit/worlds/raft/actions.ts';
+import { ms } from '../../../../kit/worlds/time.ts';
 
 /** The simulator actions that the figure accepts. */
 export const VERBS = ['run', 'crash', 'restart', 'drop', 'delay'] as const;
@@ -20,19 +24,35 @@ export const VERBS = ['run', 'crash', 'restart', 'drop', 'delay'] as const;
 export type TwoPhaseAction = (
   | Extract<WorldAction, { do: Exclude<(typeof VERBS)[number], 'run'> }>
   | { readonly do: 'run'; readonly ticks: number }
-  | ({ readonly do: 'pay'; readonly coordinator: number } & Payment)
+  | Payment
 ) &
   Timed;
 
+/** A `flight` event marks a moment between two others, at which a step or a fault can occur. */
+export type FigureEvent = WorldEvent | { readonly type: 'flight' };
+
+/** A transfer from Ann to Bob. */
 export interface Payment {
-  readonly from: number;
-  readonly to: number;
+  readonly do: 'pay';
+  readonly coordinator: number;
+  /** Crashes the coordinator while the votes are in flight. */
+  readonly crashes?: boolean;
   readonly amount: number;
 }
 
-export const SETUP: TwoPhaseSetup = { participants: 2, coordinators: 2, clients: 2, accounts: 2 };
+export const SETUP: TwoPhaseSetup = { participants: 2, coordinators: 2, clients: 2, accounts: 1 };
+export const [ANN, BOB] = [101, 201];
 export const PARTICIPANTS = participantsOf(SETUP);
 export const COORDINATORS = coordinatorsOf(SETUP);
+
+const MESSAGE_TICKS = ms(30);
+const SYNC_TICKS = ms(15);
+const FLIGHT_EVENT_TICKS = ms(5);
+/** The time of the request, a prepare, a sync, and half of a vote's flight. */
+const MIDWAY_TICKS = 2.5 * MESSAGE_TICKS + SYNC_TICKS;
+
+export const isBetweenServers = ({ from, to }: { from: number; to: number }): boolean =>
+  from < FIRST_CLIENT && to < FIRST_CLIENT;
 
 /** Returns the client that sends its requests to this coordinator. */
 function clientOf(coordinator: number): number {
@@ -41,38 +61,57 @@ function clientOf(coordinator: number): number {
 
 export class TwoPhaseWorld {
   readonly #simulator: World;
-  #eventCount = 0;
-  #eventCountMax = Number.POSITIVE_INFINITY;
+  readonly #context: Context<FigureEvent>;
+  /** The number of events after which a shortened action stops. */
+  #eventsLeft = 0;
 
-  constructor({ seed, trace, stamp }: Context<WorldEvent>) {
+  constructor(context: Context<FigureEvent>) {
+    this.#context = context;
     this.#simulator = twoPhaseWorld({
       ...SETUP,
-      seed,
-      stamp,
-      trace: (event) => {
-        this.#eventCount++;
-        trace(event);
-      },
+      network: { latency: [[1, MESSAGE_TICKS, MESSAGE_TICKS]] },
+      disk: { latency: [[1, SYNC_TICKS, SYNC_TICKS]] },
+      seed: context.seed,
+      stamp: context.stamp,
+      trace: (event) => this.#trace(event),
     });
   }
 
   apply({ forTicks = 0, events, ...action }: TwoPhaseAction): void {
-    this.#eventCount = 0;
-    this.#eventCountMax = events ?? Number.POSITIVE_INFINITY;
+    this.#eventsLeft = events ?? Number.MAX_SAFE_INTEGER;
     if (action.do === 'run') this.#run(action.ticks);
-    else if (action.do === 'pay') {
-      const { coordinator, ...command } = action;
-      this.#act({ do: 'command', node: clientOf(coordinator), command });
-    } else this.#act(action as WorldAction);
-    if (forTicks > 0) this.#run(forTicks);
+    else if (action.do === 'pay') this.#pay(action);
+    else this.#act(action as WorldAction);
+    this.#run(forTicks);
+  }
+
+  #pay({ coordinator, crashes, amount }: Payment): void {
+    const command = { from: ANN, to: BOB, amount };
+    this.#act({ do: 'command', node: clientOf(coordinator), command });
+    if (!crashes) return;
+    this.#run(MIDWAY_TICKS);
+    this.#act({ do: 'crash', node: coordinator });
   }
 
   #act(action: WorldAction): void {
-    if (this.#eventCount < this.#eventCountMax) this.#simulator.act(action);
+    if (this.#eventsLeft <= 0) return;
+    this.#simulator.act(action.do === 'crash' ? { ...action, survive: 'everything' } : action);
   }
 
   #run(ticks: number): void {
-    const left = this.#eventCountMax - this.#eventCount;
-    if (left > 0) this.#simulator.run(ticks, left);
+    const simulator = this.#simulator;
+    const endTicks = simulator.nowTicks + ticks;
+    while (simulator.nowTicks < endTicks && this.#eventsLeft > 0) {
+      const eventsLeft = this.#eventsLeft;
+      simulator.run(Math.min(FLIGHT_EVENT_TICKS, endTicks - simulator.nowTicks), eventsLeft);
+      if (this.#eventsLeft < eventsLeft || !simulator.inFlight().some(isBetweenServers)) continue;
+      this.#context.stamp(0, simulator.nowTicks);
+      this.#trace({ type: 'flight' });
+    }
+  }
+
+  #trace(event: FigureEvent): void {
+    this.#eventsLeft--;
+    this.#context.trace(event);
   }
 }

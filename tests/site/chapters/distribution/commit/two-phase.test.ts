@@ -1,44 +1,104 @@
 import { describe, expect, test } from 'vitest';
-import { TICKS_PER_MS } from '../../../../../engine/index.ts';
 import {
+  CRASHING_PAYMENT,
+  FOR_TICKS,
   OTHER_PAYMENT as others,
   PAYMENT as ours,
   parseTwoPhase,
   switchOf,
+  WAIT as wait,
 } from '../../../../../src/chapters/distribution/commit/two-phase/actions.ts';
 import {
+  isDown,
+  isQuiet,
+  type TwoPhaseState,
+} from '../../../../../src/chapters/distribution/commit/two-phase/projection.ts';
+import {
   BLOCKED,
+  START as start,
   twoPhase,
 } from '../../../../../src/chapters/distribution/commit/two-phase/scenario.ts';
 import {
   COORDINATORS,
+  isBetweenServers,
   type TwoPhaseAction,
 } from '../../../../../src/chapters/distribution/commit/two-phase/world.ts';
-import type { Recorded, WorldEvent } from '../../../../../src/kit/engine.ts';
+import { Fold } from '../../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
+import { captionText } from '../../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../../src/kit/play/check-scenario.ts';
-import { scriptOf } from '../../../../../src/kit/play/history.ts';
+import { run, scriptOf } from '../../../../../src/kit/play/history.ts';
+import { Narration } from '../../../../../src/kit/play/narration.ts';
 
-const SUM = 400;
 const [coordinator = 0] = COORDINATORS;
-const start: TwoPhaseAction = { do: 'run', ticks: 10 * TICKS_PER_MS };
-const wait: TwoPhaseAction = { do: 'run', ticks: 400 * TICKS_PER_MS };
 
-/** Checks after every event that a balance changes once, and only after the decision is durable. */
-function checkBalances(entries: readonly Recorded<WorldEvent>[], where: string): void {
-  let state = twoPhase.initial;
-  let isCommitted = false;
-  const applied = new Set<number>();
-  const changeOn = (node: number) => (isCommitted && applied.has(node) ? 30 : 0);
-  for (const entry of entries) {
-    state = twoPhase.project(state, entry);
-    if (entry.event.type === 'two-phase.commit') isCommitted = true;
-    if (entry.event.type === 'two-phase.apply') applied.add(entry.node);
-    const balances = state.accounts.map(({ balance }) => balance);
-    const expected = [100 - changeOn(1), 100, 100 + changeOn(2), 100];
-    expect(balances, `${where}, at ${entry.index}`).toEqual(expected);
-  }
+const balancesIn = ({ accounts }: TwoPhaseState) => accounts.map(({ balance }) => balance);
+const hasRecord = ({ records }: TwoPhaseState, node: number, label: string, concept?: string) =>
+  records.some(
+    (one) => one.node === node && one.label === label && one.concept === (concept ?? one.concept),
+  );
+
+/** Returns the rules that a drawn state of the first transfer breaks. */
+function flawsIn(state: TwoPhaseState): string[] {
+  const isDecided = hasRecord(state, coordinator, 'commit', 'durable');
+  return state.accounts.flatMap(({ node, balance, isLocked }) => {
+    const [isPrepared, isCommitted, isAborted] = ['prepare', 'commit', 'abort'].map((label) =>
+      hasRecord(state, node, label),
+    );
+    const isInDoubt = state.doubts.some((one) => one.node === node);
+    return Object.entries({
+      'a balance disagrees with its log': (balance !== 100) !== isCommitted,
+      'a lock disagrees with its log': isLocked !== (isPrepared && !isCommitted && !isAborted),
+      'a commit precedes the commit point': isCommitted && !isDecided,
+      'an abort follows the commit point': isAborted && isDecided,
+      'a promise is not durable': isInDoubt && !hasRecord(state, node, 'prepare', 'durable'),
+    }).flatMap(([flaw, isPresent]) => (isPresent ? [flaw] : []));
+  });
 }
+
+/** The claims of the sentences, as tests of the state at the end of their step. */
+const CLAIMS: [RegExp, (state: TwoPhaseState, match: string[]) => boolean][] = [
+  [/has committed on both/, (state) => balancesIn(state).join() === '70,130'],
+  [/^The transfer has aborted/, (state) => !hasRecord(state, coordinator, 'commit')],
+  [
+    /Ann has \$(\d+), and Bob has \$(\d+)/,
+    (state, [, ...said]) => balancesIn(state).join() === said.join(),
+  ],
+  [/the locks stay/, ({ accounts }) => accounts.some(({ isLocked }) => isLocked)],
+  [/No participant is in doubt/, ({ doubts }) => doubts.length === 0],
+  [/Each participant locks/, ({ doubts }) => doubts.length === 2],
+  [/has a commit record/, (state) => hasRecord(state, coordinator, 'commit', 'durable')],
+  [/has no commit record/, (state) => !hasRecord(state, coordinator, 'commit')],
+  [/^([ABC]) crashes/, (state, [, name]) => isDown(state, ' ABC'.indexOf(name!))],
+];
+
+/** Checks every state and step of a run, and returns its last state and sentence. */
+function check(actions: readonly TwoPhaseAction[]) {
+  const whole = run(twoPhase, { ...scriptOf(twoPhase), actions });
+  const fold = new Fold(twoPhase.initial, twoPhase.project, [...whole.entries]);
+  const flaws = whole.entries.flatMap(({ index }) => flawsIn(fold.at(index + 1)));
+  const narration = new Narration(twoPhase, whole, (cursor) => fold.at(cursor));
+  const steps = actions.flatMap((_, action) => narration.stepsOf(action));
+  for (const { caption, phrase = '', end } of steps) {
+    const text = captionText(caption);
+    if (text.length > 140 || /undefined|^ /.test(`${text} ${phrase}`)) flaws.push(text);
+    for (const [pattern, holds] of CLAIMS) {
+      const match = pattern.exec(text);
+      if (match && !holds(fold.at(end), match)) flaws.push(text);
+    }
+  }
+  expect(flaws, JSON.stringify(actions)).toEqual([]);
+  return { state: fold.at(whole.entries.length), sentence: captionText(steps.at(-1)!.caption) };
+}
+
+/** The transfer, cut short after each of its events. */
+const eventCount =
+  resultOfRun(twoPhase, [start, ours]).entries.length -
+  resultOfRun(twoPhase, [start]).entries.length;
+const beginnings = Array.from({ length: eventCount }, (_, nth) => [
+  start,
+  { ...ours, events: nth + 1 },
+]);
 
 describe('the figure of two-phase commit', () => {
   test('rewinds, including after the coordinator restarts', () => {
@@ -57,33 +117,71 @@ describe('the figure of two-phase commit', () => {
 
   test('without a crash both transfers complete', () => {
     const { state } = resultOfRun(twoPhase, [start, ours, others]);
-    expect(state.accounts.map(({ balance }) => balance)).toEqual([60, 100, 140, 100]);
+    expect(balancesIn(state)).toEqual([60, 140]);
   });
 
-  test('a crash of any server after any message preserves the total and leaves no participant in doubt', () => {
-    const { entries } = resultOfRun(twoPhase, [start, ours]);
-    const sent = entries.filter(({ event }) => event.type === 'net.send');
-    expect(sent.length).toBeGreaterThan(8);
-    for (const { index } of sent)
-      for (const node of [1, 2, coordinator]) {
-        const events = index + 1 - resultOfRun(twoPhase, [start]).entries.length;
-        const crash = switchOf(node, false).action;
-        const actions = [start, { ...ours, events }, crash, switchOf(node, true).action, wait];
-        const whole = resultOfRun(twoPhase, actions);
-        const sum = whole.state.accounts.reduce((total, { balance }) => total + balance, 0);
-        expect(sum, `${node} after event ${index}`).toBe(SUM);
-        checkBalances(whole.entries, `${node} after event ${index}`);
-        expect(whole.state.doubts).toEqual([]);
-        expect(whole.state.accounts.some(({ isLocked }) => isLocked)).toBe(false);
+  test.each([1, 2, coordinator])(
+    'node %i can crash at any moment, and its restart ends the transfer',
+    (node) => {
+      for (const beginning of beginnings) {
+        const faults = [false, true].map((isOff) => switchOf(node, isOff).action);
+        const { state } = check([...beginning, ...faults]);
+        expect(state.accounts.some(({ isLocked }) => isLocked)).toBe(false);
+        expect(balancesIn(state)).toEqual(
+          hasRecord(state, coordinator, 'commit') ? [70, 130] : [100, 100],
+        );
       }
+    },
+  );
+
+  test('an interrupted transfer stops at the moment that was drawn', () => {
+    const whole = resultOfRun(twoPhase, [start, ours]).entries;
+    for (const beginning of beginnings) {
+      const { entries } = resultOfRun(twoPhase, beginning);
+      expect(entries).toEqual(whole.slice(0, entries.length));
+    }
+  });
+
+  test('a dropped prepare or vote aborts the transfer, and a later loss only delays it', () => {
+    for (const beginning of beginnings) {
+      const { messages } = resultOfRun(twoPhase, beginning).state.cluster.network;
+      for (const { id, name } of messages.filter(
+        (one) => one.fate === 'flying' && isBetweenServers(one),
+      )) {
+        const { state, sentence } = check([
+          ...beginning,
+          { do: 'drop', message: id, forTicks: FOR_TICKS },
+        ]);
+        const isEarly = name === 'prepare' || name === 'vote';
+        expect(balancesIn(state)).toEqual(isEarly ? [100, 100] : [70, 130]);
+        expect(sentence).toMatch(
+          isEarly ? /has aborted/ : /has committed|No participant is in doubt/,
+        );
+        expect(isQuiet(state)).toBe(true);
+      }
+    }
+  });
+
+  test('a restarted coordinator does not repeat the decision of an earlier transfer', () => {
+    const actions = [start, ours, CRASHING_PAYMENT, switchOf(coordinator, true).action];
+    const { entries } = resultOfRun(twoPhase, actions);
+    const orders = entries.flatMap(({ event }) =>
+      event.type === 'net.send' && event.name === 'decision' ? [event.note] : [],
+    );
+    expect(orders).toEqual(['commit', 'commit', 'abort', 'abort']);
+  });
+
+  test('the figure explains a request that a restarted coordinator rejects', () => {
+    const faults = [false, true].map((isOff) => switchOf(coordinator, isOff).action);
+    expect(check([start, ...faults, ours]).sentence).toContain('C has restarted');
+    expect(balancesIn(check([start, ...faults, ours, ours]).state)).toEqual([70, 130]);
   });
 
   test('links accept only valid actions', () => {
     for (const action of [start, ours, others, switchOf(coordinator, false).action])
       expect(parseTwoPhase(action)).toEqual(action);
     for (const other of [
-      { ...ours, from: 301 },
-      { ...ours, to: 101 },
+      { ...ours, crashes: 1 },
       { ...ours, amount: -5 },
       { ...ours, coordinator: 1 },
       { do: 'disk', node: 1, fault: 'lie' },
