@@ -25,7 +25,6 @@ const isInterrupted = $derived(player.run.history.actions[0]?.do === 'interrupt'
 <Figure
   {player}
   question="Can a crash during a transfer lose money?"
-  stopsAtEvents
   stageHeight="21rem"
   actions={() =>
     STARTS.map(({ action, kind }) => ({

@@ -14,12 +14,13 @@ import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
 import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import { auditedTotal, commitVersion, outageCause, PAYER } from './bank.ts';
 import type { CrashState } from './crash-projection.ts';
-import { hasEntry, type TransferStep } from './recorder.ts';
+import { hasEntry, type StepName, type TransferStep } from './recorder.ts';
 
 type CrashPassage = Passage<unknown, CrashState, TransferStep>;
 
-/** The time that a coin takes to cross a cable. */
-export const HOP_MS = 800;
+/** The time that a coin takes to cross a cable, and the time for which a phrase is shown. */
+const HOP_MS = 1_000;
+const PHRASE_MS = 2_000;
 
 export function narrate(passage: CrashPassage): StepDrafts {
   const last = passage.entries.at(-1);
@@ -30,11 +31,33 @@ export function narrate(passage: CrashPassage): StepDrafts {
   let first = passage.first;
   return drafts.map((draft) => {
     const { index } = draft.at as Recorded<TransferStep>;
-    // Each event that precedes the sentence gets the time of one hop.
-    const motionMs = (index - first) * HOP_MS;
+    const played = passage.slice(first, index + 1);
+    const legs = played.entries;
     first = index + 1;
-    return { ...draft, motionMs };
+    const [name, phrase] = phaseOf(played);
+    if (name === 'Result' && legs.length === 1) return { ...draft, name };
+    return { ...draft, name, phrase, legs, motionMs: Math.max(legs.length * HOP_MS, PHRASE_MS) };
   });
+}
+
+/** Crashes can come in any order, so a step's name and phrase follow from the events that it plays. */
+function phaseOf(played: CrashPassage): readonly [name: string, phrase: string] {
+  const { type, node } = (played.entries.at(-1) as Recorded<TransferStep>).event;
+  const who = node === PAYER ? 'The client' : letterOf(node);
+  const has = (name: StepName) => played.find(`transfer.${name}`) !== undefined;
+  const subject = has('request') ? 'The client retries; the' : 'The';
+  const phases: Partial<Record<typeof type, readonly [string, string]>> = {
+    'transfer.request': ['Request', 'The client sends both new balances'],
+    'transfer.replicate': [
+      'Replicate',
+      has('request') ? 'The client tries again' : 'One entry carries both balances',
+    ],
+    'transfer.crash': ['Crash', `${who} ${has('replicate') ? 'sends the entry, and ' : ''}crashes`],
+    'transfer.restart': ['Restart', `${who} restarts from its disk`],
+    'transfer.commit': ['Commit', `${has('elected') ? 'A new' : 'The'} leader commits the entry`],
+    'transfer.applied': ['Apply', `${subject} accounts catch up`],
+  };
+  return phases[type] ?? ['Result', 'The servers that are up continue'];
 }
 
 function keyStep(
