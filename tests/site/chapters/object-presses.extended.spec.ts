@@ -50,7 +50,6 @@ const ACTIONS: readonly (readonly [string, string, object])[] = [
   ['sql/migrations', '[data-part="order-6 read"]', { do: 'race', id: 6 }],
   ['operation/change-streams', '[data-part="application"]', CRASH],
   ['operation/change-streams', '[data-part="database-pot"]', { ...CHANGE, product: 'pot' }],
-  ['distribution/scaling-writes', '.vacant', { do: 'measure', line: 0 }],
   ['sql/migrations', '[data-part="order-8"]', { do: 'update', id: 8 }],
 ];
 

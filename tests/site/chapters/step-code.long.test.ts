@@ -19,7 +19,6 @@ import { checkStepCode } from './step-code.ts';
 const SCENARIO_IDS: Record<string, string> = {
   'transactions/races': 'race-lost-update',
   'distribution/replica-lag': 'replica-lag',
-  'distribution/scaling-writes': 'scaling-writes',
 };
 
 /** Returns the scenario that the page's first interactive component imports. */

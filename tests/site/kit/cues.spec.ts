@@ -161,20 +161,14 @@ test.describe('a page with cues', { tag: '@extended' }, () => {
 
   test('shows a later figure only after its prediction', async ({ page }) => {
     await page.goto('distribution/scaling-writes/');
-    const later = page.locator('.figure-slot:has([data-figure="scaling-keys"])');
+    const later = page.locator('.figure-slot:has([data-figure="size-cluster"])');
     await page
       .locator('.predict')
       .first()
       .evaluate((one) => one.scrollIntoView({ block: 'center' }));
     await page.evaluate(() => new Promise(requestAnimationFrame));
     await expect(later.locator('[data-beside]')).toHaveCount(0);
-    await page
-      .locator('.predict-choices')
-      .first()
-      .evaluate((choices) => {
-        const { top, bottom } = choices.getBoundingClientRect();
-        scrollBy(0, (top + bottom) / 2 - 50); // half of the choices are behind the header
-      });
+    await page.locator('#exercise').evaluate((one) => one.scrollIntoView());
     await expect(later.locator('[data-beside]')).toBeInViewport({ ratio: 1 });
   });
 

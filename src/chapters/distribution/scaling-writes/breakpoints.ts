@@ -49,5 +49,5 @@ export default {
     note: 'The record omits the values, and says where the log servers have stored them.',
     values: ['commits.length', labeled('bytes on the log servers', 'stored.sizeBytes'), TO_LEADER],
   },
-  growth: 'The code does not change. Each point is the same load test on a larger cluster.',
+  growth: 'The code does not change. This is the same load test on a cluster of another size.',
 } satisfies Breakpoints;

@@ -3,20 +3,22 @@
 
 import { recorded } from '../../../kit/recorded.ts';
 import { cacheResults, TRIALS } from './results.ts';
-import { keyPatterns, scaling } from './scenario.ts';
-import { KEYS, PATHS } from './series.ts';
+import { scaling } from './scenario.ts';
+import { PATHS } from './series.ts';
 import { measure } from './trial.ts';
 
 cacheResults(recorded('scaling-writes/load-tests', () => TRIALS.map((trial) => measure(trial))));
 
-/** Measures a line of a chart, after the lines that it is compared with. */
-export function cueOf(name: string, ...earlier: string[]) {
-  const [of, series] = KEYS.some((one) => one.name === name)
-    ? [keyPatterns, KEYS]
-    : [scaling, PATHS];
-  const actionOf = (line: string) => ({
-    do: 'measure',
-    line: series.findIndex((one) => one.name === line),
-  });
-  return { of, given: earlier.map(actionOf), play: actionOf(name) };
+export function testOf(path: string, servers: number) {
+  return { do: 'measure', line: PATHS.findIndex(({ name }) => name === path), servers };
+}
+
+/** Changes the path of the largest cluster, after the paths that precede it. */
+export function cueOf(path: string) {
+  const play = testOf(path, 24);
+  return {
+    of: scaling,
+    given: PATHS.slice(0, play.line).map(({ name }) => testOf(name, 24)),
+    play,
+  };
 }

@@ -1,16 +1,13 @@
 // Do more servers speed up one hot key? Two load tests supply the answer.
 
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
-import { scriptOf } from '../../../kit/play/history.ts';
-import { linkToRun } from '../../../kit/play/show-run.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { resultOf } from './results.ts';
-import { keyPatterns } from './scenario.ts';
-import { KEYS, type Series } from './series.ts';
+import { measure } from './trial.ts';
 
-const line = KEYS.findIndex(({ trial }) => trial.workload === 'hot key');
+/** More transactions in flight would only add aborts. */
+const HOT_KEY = { workload: 'hot key', inFlight: 12, valueBytes: 4_000 } as const;
 const perSecond = (servers: number) =>
-  resultOf({ ...(KEYS[line] as Series).trial, servers }).perSecond;
+  measure({ ...HOT_KEY, coordinator: { commitPath: 'log-servers' }, servers }).perSecond;
 const speedup = recorded('scaling-writes/hot-key', () => perSecond(24) / perSecond(12));
 
 export const hotKey: PredictionDeclaration = {
@@ -35,5 +32,4 @@ export const hotKey: PredictionDeclaration = {
     },
   ],
   answer: speedup < 1.25 ? 'same' : 'batches',
-  see: linkToRun(keyPatterns.id, { ...scriptOf(keyPatterns), actions: [{ do: 'measure', line }] }),
 };

@@ -1,11 +1,11 @@
-// Caches the results of load tests. A page fills the cache from content/recorded/, because a line of
-// a chart takes seconds to measure. Tests and the Code panel run the engine.
+// Caches the results of load tests. A page fills the cache from content/recorded/, because the
+// tests take seconds. Tests and the Code panel run the engine.
 
 import { isWatched } from '../../../kit/code/watch.ts';
-import { KEYS, PATHS, SIZES } from './series.ts';
+import { PATHS, SIZES } from './series.ts';
 import { type Measurement, measure, type Trial } from './trial.ts';
 
-export const TRIALS: readonly Trial[] = [...PATHS, ...KEYS].flatMap(({ trial }) =>
+export const TRIALS: readonly Trial[] = PATHS.flatMap(({ trial }) =>
   SIZES.map((servers) => ({ ...trial, servers })),
 );
 

@@ -4,13 +4,14 @@
 import { DATABASE_BEHAVIOR_VERSION, FIRST_STORAGE, type ServerLoad } from '../../../kit/engine.ts';
 import { integer, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
+import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { resultOf } from './results.ts';
-import { KEYS, PATHS, type Series, SIZES } from './series.ts';
+import { PATHS, type Series, SIZES } from './series.ts';
 import type { Measurement } from './trial.ts';
 
-/** `line` is the index of a series. Without `servers`, an action measures every size. */
+/** `line` is the index of a path. Without `servers`, an action measures every size. */
 export type ScalingAction =
   | { readonly do: 'set'; readonly line: number; readonly servers: number }
   | { readonly do: 'measure'; readonly line: number; readonly servers?: number };
@@ -25,13 +26,16 @@ interface Cluster {
 
 export interface ScalingState {
   readonly cluster: Cluster;
-  /** Commits per second, by line and then by the number of servers. */
-  readonly points: Readonly<Record<number, Readonly<Record<number, number>>>>;
+  /** The latest load tests of distinct clusters, oldest first. */
+  readonly tests: readonly Cluster[];
 }
 
 type ScalingScenario = Scenario<Context<Cluster>, ScalingAction, ScalingState, Cluster>;
 
-const COORDINATORS = 3;
+export const COORDINATORS = 3;
+const OPENING = 'Choose a commit path and a number of servers, and run the load test.';
+const TESTS_MAX = 5;
+const MOTION_MS = 1_600;
 
 /** A server is named after its coordinator, if it runs one, or else after its storage server. */
 export const nodeOf = (index: number): number => index + (index < COORDINATORS ? 1 : FIRST_STORAGE);
@@ -47,9 +51,10 @@ export function busiestOf({ servers }: Measurement): ServerLoad & { readonly nod
 
 function busiestText(result: Measurement): string {
   const { node, role, busy } = busiestOf(result);
-  const name = { leader: 'the leader', follower: 'a follower', storage: 'a storage server' }[role];
   const mean = result.servers.reduce((sum, server) => sum + server.busy, 0) / result.servers.length;
-  return `The busiest machine is ${letterOf(node)}, ${name}, at ${percentOf(busy)}% CPU. The average is ${percentOf(mean)}%.`;
+  const subject =
+    role === 'leader' ? 'Every commit needs the leader' : `The busiest is ${letterOf(node)}`;
+  return `${subject}, which is at ${percentOf(busy)}% CPU. The average is ${percentOf(mean)}%.`;
 }
 
 const clusterText = ({ servers, result }: Cluster): string =>
@@ -57,16 +62,53 @@ const clusterText = ({ servers, result }: Cluster): string =>
     ? `${servers} servers commit ${grouped(result.perSecond)} transactions per second`
     : `A cluster of ${servers} servers is ready for a load test`;
 
-function scenarioOf(id: string, series: readonly Series[], opening: string): ScalingScenario {
+const pathOf = (line: number) => PATHS[line] as Series;
+const isSame = (one: Cluster, other: Cluster) =>
+  one.line === other.line && one.servers === other.servers;
+
+function narrate(passage: Passage<ScalingAction, ScalingState, Cluster>): StepDrafts {
+  const { action, before, after, entries } = passage;
+  const { result, line, servers } = after.cluster;
+  const size = clusterText(after.cluster);
+  if (!result) return [{ caption: OPENING, code: 'setting' }];
+  const summary = { name: 'Result', focus: `node-${busiestOf(result).node}`, code: 'summary' };
+  const latency = `A commit takes ${result.idleMs.toFixed(1)} ms when the cluster is idle, and ${Math.round(result.medianMs)} ms under load.`;
+  if (action.servers && line === before.cluster.line)
+    return [{ ...summary, caption: `${size}. ${latency}` }];
+  const steps = entries
+    .filter((entry) => !isSame(entry.event, passage.stateBefore(entry).cluster))
+    .map((entry, nth) => ({
+      ...changeText(passage.stateBefore(entry).cluster, entry.event),
+      from: entry,
+      until: entry,
+      isContinuous: true,
+      motionMs: MOTION_MS,
+      code: nth === 0 ? pathOf(line).name : 'growth',
+    }));
+  const factor = result.perSecond / (entries[0]?.event.result ?? result).perSecond;
+  const gain = `${servers} servers commit ${factor.toFixed(1)} times as much as ${COORDINATORS}`;
+  const caption = `${action.servers ? size : gain}. ${busiestText(result)}`;
+  return [...steps, { ...summary, caption }];
+}
+
+function changeText(from: Cluster, to: Cluster) {
+  const { phrase, change } = pathOf(to.line);
+  if (from.line !== to.line) return { name: 'Path', phrase, caption: change };
+  const name = `${to.servers} servers`;
+  const isFull = to.result?.servers.some(({ role, busy }) => role === 'leader' && busy > 0.9);
+  const limit = isFull ? ', but the leader is saturated' : '';
+  return {
+    name,
+    phrase: name + (limit || ' share the work'),
+    caption: `${clusterText(to)}${limit}.`,
+  };
+}
+
+function scenarioOf(id: string): ScalingScenario {
   const type = 'scaling.cluster';
-  const at = (line: number) => series[line] as Series;
-  const isLine = integer(0, series.length - 1);
-  const trialsOf = ({ do: verb, line, servers }: ScalingAction) =>
-    verb === 'set'
-      ? []
-      : (servers ? [servers] : SIZES).map((size) => ({ ...at(line).trial, servers: size }));
+  const isLine = integer(0, PATHS.length - 1);
   const label = ({ line, servers }: ScalingAction) =>
-    servers ? `${at(line).name}, ${servers} servers` : at(line).button;
+    servers ? `${pathOf(line).name}, ${servers} servers` : 'Add servers';
   return defineScenario({
     id,
     version: DATABASE_BEHAVIOR_VERSION,
@@ -76,83 +118,38 @@ function scenarioOf(id: string, series: readonly Series[], opening: string): Sca
       set: { label, fields: { line: isLine, servers: oneOf(SIZES) } },
       measure: { label, fields: { line: isLine, servers: optional(oneOf(SIZES)) } },
     },
-    apply({ trace }, action) {
-      const { line } = action;
-      if (action.do === 'set') trace({ type, line, servers: action.servers });
-      for (const trial of trialsOf(action))
-        trace({ type, line, servers: trial.servers, result: resultOf(trial) });
-    },
-    initial: { cluster: { type, line: 0, servers: COORDINATORS }, points: {} },
-    project({ points }, { event: cluster }) {
-      const { line, servers, result } = cluster;
-      if (!result) return { cluster, points };
-      return {
-        cluster,
-        points: { ...points, [line]: { ...points[line], [servers]: result.perSecond } },
-      };
-    },
-    opening,
-    narrate({ action, entries: [first], after: { cluster } }) {
-      const { result } = cluster;
-      if (!result || !first?.event.result) return [{ caption: opening, code: 'setting' }];
-      const focus = `node-${busiestOf(result).node}`;
-      if (action.servers) {
-        const latency = `A commit takes ${result.idleMs.toFixed(1)} ms when the cluster is idle, and ${Math.round(result.medianMs)} ms under load.`;
-        return [{ caption: `${clusterText(cluster)}. ${latency}`, focus, code: 'summary' }];
+    apply({ trace }, { do: verb, line, servers: size }) {
+      for (const servers of size ? [size] : SIZES) {
+        const result = verb === 'measure' && resultOf({ ...pathOf(line).trial, servers });
+        trace({ type, line, servers, ...(result && { result }) });
       }
-      const { name, change, limit } = at(action.line);
-      const factor = (result.perSecond / first.event.result.perSecond).toFixed(1);
-      return [
-        { caption: change, at: first, focus: 'servers', code: series === PATHS ? name : 'setting' },
-        {
-          caption: `The cluster grows from ${first.event.servers} to ${cluster.servers} servers.`,
-          until: first.index + SIZES.length,
-          motionMs: 1_800,
-          focus: 'chart',
-          code: 'growth',
-        },
-        {
-          caption: `Throughput is ${factor} times that of ${first.event.servers} servers. ${busiestText(result)}`,
-          focus,
-          code: 'summary',
-        },
-        limit !== undefined && { ...limit, code: 'summary' },
-      ];
     },
+    initial: { cluster: { type, line: 0, servers: COORDINATORS }, tests: [] },
+    project({ tests }, { event: cluster }) {
+      if (!cluster.result) return { cluster, tests };
+      const others = tests.filter((one) => !isSame(one, cluster));
+      return { cluster, tests: [...others, cluster].slice(-TESTS_MAX) };
+    },
+    opening: OPENING,
+    narrate,
     events: { [type]: (event) => `${clusterText(event)}.` },
-    buttons: ({ points }) =>
-      series.map((_, line) => ({ action: { do: 'measure', line }, isSuggested: !points[line] })),
   });
 }
 
 export const scaling: ScalingScenario = {
-  ...scenarioOf(
-    'scaling-writes',
-    PATHS,
-    'Three servers are ready for a load test. Add servers, and watch the commits per second and each server’s CPU.',
-  ),
+  ...scenarioOf('scaling-writes'),
   script: [{ do: 'measure', line: 0, servers: COORDINATORS }],
   prompt: ({ cluster }) =>
     `${clusterText(cluster)}, and the leader’s CPU is saturated. Add servers.`,
   buttons({ cluster: { line, servers } }) {
-    const next = servers === SIZES.at(-1) ? line + 1 : line;
-    if (next < PATHS.length) return [{ action: { do: 'measure', line: next } }];
-    return [{ action: { do: 'measure', line: 0 }, label: 'Give the jobs back to the leader' }];
+    if (servers === COORDINATORS) return [{ action: { do: 'measure', line } }];
+    const next = (line + 1) % PATHS.length;
+    return [{ action: { do: 'measure', line: next, servers }, label: pathOf(next).button }];
   },
 };
 
-export const keyPatterns = scenarioOf(
-  'scaling-keys',
-  KEYS,
-  'This cluster has commit proxies and log servers. Choose the keys that its clients write.',
-);
-
 export const sizing: ScalingScenario = {
-  ...scenarioOf(
-    'size-cluster',
-    PATHS,
-    'Choose a commit path and a number of servers, and run the load test.',
-  ),
+  ...scenarioOf('size-cluster'),
   buttons: ({ cluster: { line, servers } }) => [
     { action: { do: 'measure', line, servers }, label: 'Run the load test' },
   ],

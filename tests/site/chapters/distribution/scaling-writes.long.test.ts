@@ -5,14 +5,11 @@ import { hotKey } from '../../../../src/chapters/distribution/scaling-writes/pre
 import { resultOf } from '../../../../src/chapters/distribution/scaling-writes/results.ts';
 import {
   busiestOf,
-  keyPatterns,
   scaling,
 } from '../../../../src/chapters/distribution/scaling-writes/scenario.ts';
 import {
-  KEYS,
-  KEYS_CHART,
   PATHS,
-  PATHS_CHART,
+  PER_SECOND_MAX,
 } from '../../../../src/chapters/distribution/scaling-writes/series.ts';
 import { CLIENTS, PRICES } from '../../../../src/chapters/distribution/scaling-writes/trial.ts';
 import { LoadTest } from '../../../../src/kit/engine.ts';
@@ -20,17 +17,14 @@ import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 
 const at = (name: string, servers: number) =>
-  resultOf({ ...[...PATHS, ...KEYS].find((one) => one.name === name)!.trial, servers });
+  resultOf({ ...PATHS.find((one) => one.name === name)!.trial, servers });
 const gain = (name: string, from: number, to: number) =>
   at(name, to).perSecond / at(name, from).perSecond;
 
-test.each([
-  { scenario: scaling, chart: PATHS_CHART },
-  { scenario: keyPatterns, chart: KEYS_CHART },
-])('$scenario.id rewinds, and every line fits its chart', ({ scenario, chart }) => {
-  const actions = chart.series.map((_, line) => ({ do: 'measure', line }) as const);
-  for (const { event } of checkRewind(scenario, { ...scriptOf(scenario), actions }).entries)
-    expect(event.result?.perSecond).toBeLessThan(chart.perSecondMax);
+test('the figure rewinds, and every result fits its bar', () => {
+  const actions = PATHS.map((_, line) => ({ do: 'measure', line }) as const);
+  for (const { event } of checkRewind(scaling, { ...scriptOf(scaling), actions }).entries)
+    expect(event.result?.perSecond).toBeLessThan(PER_SECOND_MAX);
 });
 
 test.each(['baseline', 'direct'])('%s: more servers do not relieve the leader', (name) => {
@@ -76,9 +70,9 @@ test('log servers are slower when idle and faster under load', () => {
 });
 
 test('sequential keys saturate the last range, and a hot key gains nothing', () => {
-  const { servers, perSecond } = at('sequential', 24);
+  const large = { ...PATHS.at(-1)!.trial, servers: 24, inFlight: 144, valueBytes: 4_000 };
+  const { servers, perSecond } = resultOf({ ...large, workload: 'sequential' });
   expect(Math.max(...servers.slice(-3).map(({ busy }) => busy))).toBeGreaterThan(0.9);
-  expect(perSecond).toBeLessThan(0.8 * at('random', 24).perSecond);
-  expect(busiestOf(at('hot key', 24)).busy).toBeLessThan(0.9);
+  expect(perSecond).toBeLessThan(0.8 * resultOf(large).perSecond);
   expect(hotKey.answer).toBe('same');
 });

@@ -1,6 +1,9 @@
 // The chapter's main result and its single commit. The long test checks the other load tests.
 
 import { expect, test } from 'vitest';
+import recording from '../../../../content/recorded/scaling-writes/load-tests.json' with {
+  type: 'json',
+};
 import { FIRST_CLIENT } from '../../../../engine/sim/cluster-world.ts';
 import { databaseWorld } from '../../../../engine/sim/database/database-world.ts';
 import {
@@ -9,12 +12,15 @@ import {
   LOG_SERVERS,
 } from '../../../../src/chapters/distribution/scaling-writes/facts.ts';
 import { scaling } from '../../../../src/chapters/distribution/scaling-writes/scenario.ts';
-import { LOAD, PATHS } from '../../../../src/chapters/distribution/scaling-writes/series.ts';
-import { measure } from '../../../../src/chapters/distribution/scaling-writes/trial.ts';
+import { JOBS, LOAD, PATHS } from '../../../../src/chapters/distribution/scaling-writes/series.ts';
+import {
+  type Measurement,
+  measure,
+} from '../../../../src/chapters/distribution/scaling-writes/trial.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { ms } from '../../../../src/kit/worlds/time.ts';
 
-test('with log servers, the chart climbs as servers are added', { tags: 'extended' }, () => {
+test('with log servers, the throughput rises as servers are added', { tags: 'extended' }, () => {
   const perSecond = (servers: number) => measure({ ...PATHS.at(-1)!.trial, servers }).perSecond;
   expect(perSecond(12)).toBeGreaterThan(2 * perSecond(3));
 });
@@ -27,6 +33,12 @@ test('the figure opens on a saturated leader, and offers more servers', {
     0.9,
   );
   expect(scaling.buttons(state)).toEqual([{ action: { do: 'measure', line: 0 } }]);
+});
+
+test('the jobs in a server’s column add up to its CPU time', () => {
+  const costs = JOBS.flatMap(({ costs }) => costs);
+  for (const { busy, busyWith } of (recording as Measurement[]).flatMap(({ servers }) => servers))
+    expect(costs.reduce((sum, cost) => sum + (busyWith[cost] ?? 0), 0)).toBeCloseTo(busy, 3);
 });
 
 test.each([
