@@ -58,10 +58,7 @@ export const PHASES = {
   Notify(part) {
     const decided = part.find('two-phase.decide');
     if (decided)
-      return {
-        phrase: 'Without two yes votes, the transfer aborts',
-        caption: part.describe(decided),
-      };
+      return { phrase: 'A missing yes aborts the transfer', caption: part.describe(decided) };
     const order = part.find('net.send')?.event.note;
     const phrase = `${actorOf(part)} sends its decision to ${order}`;
     const reason = `because its log has ${order === 'commit' ? 'a' : 'no'} commit record`;
@@ -81,10 +78,8 @@ export const PHASES = {
   }),
   Restart(part) {
     const recovered = part.find('two-phase.recover') ?? part.find('two-phase.coordinate');
-    return {
-      phrase: `${actorOf(part)} restarts, and reads its log`,
-      caption: part.describe(recovered ?? firstOf(part)),
-    };
+    const caption = part.describe(recovered ?? firstOf(part));
+    return { phrase: `${actorOf(part)} restarts, and reads its log`, caption };
   },
   Drop: () => ({
     phrase: 'The message is lost',

@@ -18,15 +18,18 @@ const MOTION_MS_MAX = 3_000;
 
 export function narrateTwoPhase(passage: TwoPhasePassage): StepDraft[] {
   const starts = phaseStarts(passage);
+  let shown = passage.before;
   const steps = starts.map(({ entry, phase }, nth): StepDraft => {
     const part = passage.slice(entry.index, starts[nth + 1]?.entry.index);
     const last = part.entries.findLast(canEndStep) ?? entry;
     const playedMs = (last.timeTicks - entry.timeTicks) / TICKS_PER_PLAYED_MS;
+    const isIdle = flying(shown).length === 0;
+    shown = passage.stateAfter(last);
     return {
       ...PHASES[phase](part),
       name: phase,
       // Nothing moves before the phase unless a message is in flight, so that time is skipped.
-      from: flying(part.before).length === 0 ? part.entries[1] : undefined,
+      from: isIdle ? part.entries[1] : undefined,
       at: last,
       isContinuous: true,
       motionMs: Math.min(ARRIVAL_MS + playedMs, MOTION_MS_MAX),
@@ -87,6 +90,6 @@ function outcomeOf(passage: TwoPhasePassage): StepDraft {
   if (!ending) return { caption: `No participant is in doubt.${advice}` };
   const caption = ending.event.commit
     ? `Both servers promised before the decision, so the transfer has committed on both. ${balances}`
-    : `The transfer has aborted, so neither account has changed. ${balances}`;
+    : `The transfer has aborted, so it changed neither account. ${balances}${advice}`;
   return { caption, focus: PARTICIPANTS.map((node) => `account-${node}`) };
 }
