@@ -16,9 +16,6 @@ export function testOf(path: string, servers: number) {
 /** Changes the path of the largest cluster, after the paths that precede it. */
 export function cueOf(path: string) {
   const play = testOf(path, 24);
-  return {
-    of: scaling,
-    given: PATHS.slice(0, play.line).map(({ name }) => testOf(name, 24)),
-    play,
-  };
+  const given = PATHS.slice(0, play.line).map(({ name }) => testOf(name, 24));
+  return { of: scaling, given, play };
 }
