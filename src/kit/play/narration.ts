@@ -153,6 +153,7 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
         describesMotion: draft.until !== undefined || isContinuous === true,
         isContinuous,
         motionMs: draft.motionMs,
+        weightOf: draft.weightOf,
         at: draft.at,
         code: draft.code,
         isDetail,

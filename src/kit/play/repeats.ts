@@ -14,7 +14,7 @@ import type { Step } from './steps.ts';
 
 /** The fields that select what an action applies to, or its random outcome, and not a setting. */
 const OPERANDS = new Set(
-  'key value start end from to node server between via client write number piece offset bit height scrolls luck after events'.split(
+  'key value start end from to node server between via client write number piece offset bit height scrolls luck isLucky after afterTicks events'.split(
     ' ',
   ),
 );

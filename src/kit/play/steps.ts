@@ -109,6 +109,11 @@ export interface StepDraft {
   /** Overrides the time in which the step's events play, at most the reading time by default. */
   readonly motionMs?: number;
   /**
+   * Returns the weight, within `motionMs`, of the virtual time that precedes an event. By default,
+   * that time passes at a constant rate, so a timeout would leave no time to see a message.
+   */
+  readonly weightOf?: ((entry: Recorded<unknown>) => number) | undefined;
+  /**
    * Set if the drawing follows `player.between` for `motionMs`, so that the slider can rest inside
    * the step. Its sentence appears first, and must be true throughout.
    */
@@ -139,7 +144,7 @@ export type StepDrafts = readonly (StepDraft | false | undefined)[];
 export interface Step
   extends Pick<
     StepDraft,
-    'phrase' | 'name' | 'recap' | 'at' | 'code' | 'isContinuous' | 'isDetail'
+    'phrase' | 'name' | 'recap' | 'at' | 'code' | 'weightOf' | 'isContinuous' | 'isDetail'
   > {
   /** Index of the action in the history, or -1 for the events that precede all actions. */
   readonly action: number;

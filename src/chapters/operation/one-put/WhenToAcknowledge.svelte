@@ -5,7 +5,7 @@ import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { msText } from '../../../kit/worlds/time.ts';
 import { isAnsweredInTime, PLACES } from './ack-check.ts';
-import type { Phase } from './phases.ts';
+import type { Phase } from './events.ts';
 import { FIRST_KEY, whenToAnswer } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();

@@ -4,7 +4,7 @@ import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { msText } from '../../../kit/worlds/time.ts';
-import type { Phase, PutEvent } from './phases.ts';
+import type { Phase, PutEvent } from './events.ts';
 import type { PutState } from './projection.ts';
 import type { PutAction } from './world.ts';
 
@@ -19,13 +19,13 @@ export const PLACES: readonly { readonly phase: Phase; readonly label: string }[
 ];
 
 export function isAnsweredInTime({ state }: HistoryResult<PutAction, PutState, PutEvent>): Verdict {
-  const { acknowledgedAt, found, began } = state;
+  const { acknowledgedAt, client, began } = state;
   const { majority = 0 } = began;
   const ackTicks = acknowledgedAt && began[acknowledgedAt];
-  if (ackTicks === undefined || found === undefined)
+  if (ackTicks === undefined || !client.endsWith('found'))
     return undecided('Choose a point at which to acknowledge the write.');
   const acknowledged = `k received its acknowledgment after ${msText(ackTicks)}`;
-  if (found === 'nothing')
+  if (client === 'not found')
     return incorrect([`Client ${acknowledged}, but its write is `, { concept: 'lost' }, '.']);
   if (acknowledgedAt === 'majority')
     return correct(

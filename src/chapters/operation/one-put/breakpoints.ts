@@ -1,7 +1,7 @@
 // The code that a put passes through, from the client to a compacted table, by phase.
 
 import { type Breakpoints, labeled, server } from '../../../kit/code/breakpoint.ts';
-import raft from '../../../kit/events/breakpoints/raft.ts';
+import raft, { ELECTED } from '../../../kit/events/breakpoints/raft.ts';
 
 const STORAGE = 'engine/distributed/storage/storage-server.ts';
 
@@ -32,6 +32,13 @@ export default {
     note: 'The coordinator proposes the put to Raft, which appends it to the log and replicates it.',
     values: [keyIn('data'), server('pending.from')],
   },
+  sync: {
+    path: 'engine/raft/log.ts',
+    symbol: 'Persistence.complete',
+    line: 'this.#persistedIndex = Math.max(',
+    note: 'The disk has completed a sync. Only now may this server count or confirm the entry.',
+    values: [labeled('durable until now', 'this.#persistedIndex'), 'lastIndex'],
+  },
   majority: {
     ...raft['raft.commit'],
     note: 'A follower counts only once it has synced the entry and its confirmation has arrived.',
@@ -39,13 +46,6 @@ export default {
       ...raft['raft.commit'].values.slice(0, 2),
       keyIn('that entry', 'core.log.entryAt(index).data'),
     ],
-  },
-  memtable: {
-    path: STORAGE,
-    symbol: 'Storage.#writeWithPosition',
-    line: "this.#store.write(batch, 'none')",
-    note: 'The sync mode is “none”, because the coordinators’ logs already have the put.',
-    values: [keyIn('batch', 'batch.bytes'), 'position'],
   },
   done: {
     path: 'engine/distributed/client/transact.ts',
@@ -62,5 +62,13 @@ export default {
   },
   table: { ...REWRITE, note: 'A flush adds each entry of the frozen memtable to a new table.' },
   merge: { ...REWRITE, note: 'A compaction runs the same code on the entries of several tables.' },
+  read: {
+    path: 'engine/distributed/storage/reads.ts',
+    symbol: 'Reads.#respond',
+    line: "outcome: 'ok'",
+    values: ['version', labeled('bytes found', 'entries.length')],
+  },
+  elected: ELECTED,
+  stalled: 'The running servers only send messages that get no reply.',
   count: 'No engine code runs. The figure searches every file on the six disks for the put.',
 } satisfies Breakpoints;
