@@ -32,7 +32,7 @@ export function narrateFault(passage: PutPassage, fault: Fault): StepDrafts {
   const isKept = copyOn(after, after.leader) !== undefined;
   const page = passage.all('put.send').findLast(({ event }) => /value|nothing/.test(event.cargo));
   const wait = stalled(after);
-  return stepsOf(passage, 1400, [
+  return stepsOf(passage, [
     faultStage(passage, fault),
     { ...wait, lastsWhile: (state) => fault.do !== 'blackout' && wait.lastsWhile(state) },
     electionStage(passage, fault),
@@ -41,9 +41,10 @@ export function narrateFault(passage: PutPassage, fault: Fault): StepDrafts {
       phrase: isRetried ? 'The client times out and retries' : 'The put continues',
       caption: isRetried
         ? sentence`The client has heard nothing, so it sends ${put} again. It ${outcome}.`
-        : `A majority is enough for the put, so the client ${outcome}.`,
+        : `A majority of the coordinators is running, so the client ${outcome}.`,
       focus: 'client',
       code: answer ? { name: 'done', at: answer } : 'summary',
+      motionMsMax: 4000,
       lastsWhile: isPutting,
     },
     {
@@ -51,17 +52,17 @@ export function narrateFault(passage: PutPassage, fault: Fault): StepDrafts {
       phrase: 'The servers catch up with the leader',
       caption: isKept
         ? sentence`The leader’s log has ${put}, so every running server gets a copy.`
-        : sentence`The leader’s log lacks ${put}, and replaces every log that differs from it.`,
-      focus: ['raft-log', 'memtable'],
+        : sentence`The leader’s log lacks ${put}, so it replaces the uncommitted copy.`,
+      focus: 'memtable',
+      motionMsMax: 2400,
       code: 'summary',
-      lastsWhile: (state) =>
-        state.client !== 'reading' && (isDiverged(state) || state.flights.length > 0),
+      lastsWhile: (state) => state.client !== 'reading' && isDiverged(state),
     },
     {
       name: 'Read',
       phrase: sentence`The client reads ${put}`,
       caption: resultOf(after),
-      focus: ['client', 'forecast'],
+      focus: 'client',
       code: page ? { name: 'read', at: page } : 'summary',
       lastsWhile: ({ client }) => client === 'reading',
     },
@@ -72,14 +73,16 @@ export function narrateFault(passage: PutPassage, fault: Fault): StepDrafts {
 function faultStage(passage: PutPassage, fault: Fault): Stage {
   const { before, entries } = passage;
   const faultTicks = entries[0]?.timeTicks;
-  const struck = entries.filter(({ timeTicks }) => timeTicks === faultTicks);
+  const struck = entries.findLast(({ timeTicks }) => timeTicks === faultTicks);
   const who = fault.do === 'blackout' ? 'Every machine' : letterOf(fault.node);
   const put = code(before.key);
-  const [lost, kept] = (['lost', 'durable'] as const).map((status) =>
-    struck.flatMap(({ event, node }) =>
-      event.type === 'put.copy' && event.status === status ? node : [],
-    ),
-  ) as [number[], number[]];
+  const unsynced = new Set(
+    before.copies.flatMap(({ node, status }) => (status === 'volatile' ? node : [])),
+  );
+  const after = struck ? passage.stateAfter(struck) : before;
+  const stopped = after.down.filter((node) => unsynced.has(node));
+  const lost = stopped.filter((node) => !copyOn(after, node));
+  const kept = stopped.filter((node) => copyOn(after, node)?.layer === 'Raft log');
   const effect =
     lost.length > 0
       ? sentence` ${lettersText(lost)} had not synced ${put}, and ${lost.length > 1 ? 'lose' : 'loses'} it.`
@@ -112,7 +115,8 @@ function electionStage(passage: PutPassage, fault: Fault): Stage {
     name: 'Elect',
     phrase: `The coordinators ${isBlackout ? 'restart and ' : ''}hold an election`,
     caption: state.key ? sentence`${won} Its log ${has} ${code(state.key)}.` : won,
-    focus: `node-${elected?.node}`,
+    focus: 'clock',
+    motionMsMax: 4500,
     code: elected ? { name: 'elected', at: elected } : 'summary',
     lastsWhile: ({ leader, key, flights }) => !leader || (!key && flights.length > 0),
   };

@@ -14,21 +14,20 @@ export type PutPassage = Passage<PutAction, PutState, PutEvent>;
 /** A step that covers the events up to the last one before which `lastsWhile` holds. */
 export interface Stage extends Pick<StepDraft, 'name' | 'caption' | 'focus' | 'code'> {
   readonly phrase: NonNullable<StepDraft['phrase']>;
+  readonly motionMsMax?: number;
   lastsWhile(state: PutState): boolean;
 }
 
 /** A longer wait is a timeout, during which the clock races. */
 const TIMEOUT_TICKS_MIN = ms(10);
-const TIMEOUT_MS = 1300;
-/** The time for work that is not drawn. */
-const UNSEEN_MS = 200;
-const MOTION_MS = { min: 1800, max: 4500 };
+/** A timeout plays as long as a message that takes this time, and so does work that is not drawn. */
+const WEIGHTS = { timeout: ms(1.2), unseen: ms(0.15) };
+/** One virtual millisecond plays for almost three seconds, within the limits of a step. */
+const PLAYED_MS_PER_TICK = 2800 / ms(1);
+const MOTION_MS_MIN = 1800;
 
-/**
- * Omits the stages that cover no event. An unfinished stage has its phrase as its sentence.
- * @param slowdown the milliseconds of playback for each virtual one in which something travels
- */
-export function stepsOf(passage: PutPassage, slowdown: number, stages: Stage[]): StepDraft[] {
+/** Omits the stages that cover no event. An unfinished stage has its phrase as its sentence. */
+export function stepsOf(passage: PutPassage, stages: readonly Stage[]): StepDraft[] {
   const { entries, first } = passage;
   // Simultaneous events appear together.
   let moments = entries.filter((entry, nth) => entry.timeTicks !== entries[nth + 1]?.timeTicks);
@@ -38,21 +37,20 @@ export function stepsOf(passage: PutPassage, slowdown: number, stages: Stage[]):
   function weightOf(entry: Recorded<unknown>): number {
     const { flights, copies, beganTicks, nowTicks } = passage.stateBefore(entry);
     const ticks = entry.timeTicks - beganTicks - nowTicks;
-    if (ticks > TIMEOUT_TICKS_MIN) return TIMEOUT_MS;
+    if (ticks > TIMEOUT_TICKS_MIN) return WEIGHTS.timeout;
     const isSyncing = copies.some(({ layer, status }) => status === 'volatile' && layer !== 'log');
-    const slowMs = (slowdown * ticks) / ms(1);
-    return flights.length > 0 || isSyncing ? slowMs : Math.min(slowMs, UNSEEN_MS);
+    return flights.length > 0 || isSyncing ? ticks : Math.min(ticks, WEIGHTS.unseen);
   }
 
   let from = 0;
-  return stages.flatMap(({ lastsWhile, ...step }) => {
+  return stages.flatMap(({ lastsWhile, motionMsMax = 3000, ...step }) => {
     const until = moments.findLast((moment) => lastsWhile(stateBefore(moment)));
     if (!until) return [];
     const played = entries.slice(from, until.index + 1 - first);
     moments = moments.slice(moments.indexOf(until) + 1);
     from += played.length;
-    const totalMs = played.reduce((sum, entry) => sum + weightOf(entry), 0);
-    const motionMs = Math.min(Math.max(totalMs, MOTION_MS.min), MOTION_MS.max);
+    const slowMs = PLAYED_MS_PER_TICK * played.reduce((sum, entry) => sum + weightOf(entry), 0);
+    const motionMs = Math.min(Math.max(slowMs, MOTION_MS_MIN), motionMsMax);
     const isUnfinished =
       lastsWhile(passage.stateAfter(until)) && until.event.type !== 'put.blocked';
     const caption = isUnfinished ? [...captionOf(step.phrase), '.'] : step.caption;

@@ -43,6 +43,8 @@ export class PutTracker {
   /** The number of events so far, and the time of the last one. */
   events = 0;
   lastTicks = 0;
+  /** The time at which a fault has last led to a new leader. */
+  electedTicks = -Infinity;
   /** Set when a coordinator's disk may have changed. */
   hasWritten = false;
   readonly #context: Context<PutEvent>;
@@ -159,6 +161,7 @@ export class PutTracker {
     this.#asked.delete(this.#node);
     if (wasShown || role === 'leader' || role === 'candidate')
       this.emit({ type: 'put.role', role });
+    if (role === 'leader') this.electedTicks = this.cluster.nowTicks;
     if (leader === this.#node) this.#reportTimers();
   }
 

@@ -1,26 +1,24 @@
 import { describe, expect, test } from 'vitest';
+import { PHASES } from '../../../../src/chapters/operation/one-put/events.ts';
 import { DISK_BYTES, WAITS } from '../../../../src/chapters/operation/one-put/facts.ts';
-import { PHASES } from '../../../../src/chapters/operation/one-put/phases.ts';
-import { filesOf } from '../../../../src/chapters/operation/one-put/projection.ts';
-import { onePut, SETTLE } from '../../../../src/chapters/operation/one-put/scenario.ts';
+import { isLive } from '../../../../src/chapters/operation/one-put/projection.ts';
+import { onePut, SEND, SETTLE } from '../../../../src/chapters/operation/one-put/scenario.ts';
+import { PutWorld } from '../../../../src/chapters/operation/one-put/world.ts';
+import { observeSystems } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 
 describe('one put', () => {
-  test.each(['crab', 'a', 'other', '00000000'])(
-    '%s passes through all components in order',
-    (key) => {
-      const { entries, state } = resultOfRun(onePut, [{ do: 'send', key }, SETTLE]);
-      const began = PHASES.map((phase) => state.began[phase] ?? -1);
-      expect(began).toEqual(began.toSorted((a, b) => a - b));
-      expect(began[0]).toBe(0);
-      expect(state.began.done).toBeLessThan(10_000);
-      // The contents of the disks must match the events.
-      const counted = entries.findLast(({ event }) => event.type === 'put.count')?.event;
-      expect(counted).toEqual({ type: 'put.count', files: 6 });
-      expect(filesOf(state).filter(({ status }) => status === 'durable')).toHaveLength(6);
-      expect(filesOf(state)).toHaveLength(12);
-    },
-  );
+  test.each(['crab', 'a', 'other', '00000'])('%s passes through all components in order', (key) => {
+    const { state } = resultOfRun(onePut, [{ do: 'send', key }, SETTLE]);
+    const began = PHASES.map((phase) => state.began[phase] ?? -1);
+    expect(began).toEqual(began.toSorted((a, b) => a - b));
+    expect(began[0]).toBe(0);
+    expect(state.began.done).toBeLessThan(10_000);
+    expect(state.copies.filter(isLive).map(({ status }) => status)).toEqual(
+      Array(6).fill('durable'),
+    );
+    expect(state.copies).toHaveLength(12);
+  });
 
   test('four messages and the follower’s sync account for the whole latency', () => {
     const { 'Leader’s sync': overlapped, ...path } = WAITS;
@@ -38,8 +36,27 @@ describe('one put', () => {
   });
 
   test('background work without a pending put does nothing', () => {
-    expect(resultOfRun(onePut, [SETTLE]).entries).toEqual([]);
-    const { entries } = resultOfRun(onePut, onePut.script);
-    expect(resultOfRun(onePut, [...onePut.script, SETTLE]).entries).toEqual(entries);
+    expect(resultOfRun(onePut, [SETTLE]).entries).toEqual(resultOfRun(onePut, []).entries);
+    const { entries } = resultOfRun(onePut, [SEND, SETTLE]);
+    expect(resultOfRun(onePut, [SEND, SETTLE, SETTLE]).entries).toEqual(entries);
+  });
+
+  test.each(['a', 'zebra'])('the recorded forecasts are those that %s would get', (key) => {
+    const computing = { ...onePut, create: (context) => new PutWorld(context) };
+    const actions = [{ do: 'send', key }] as const;
+    expect(resultOfRun(computing, actions).entries).toEqual(resultOfRun(onePut, actions).entries);
+  });
+
+  test('the console sees the figure’s cluster, and none of the forecast’s copies', () => {
+    const kinds: string[] = [];
+    const actions = [
+      { do: 'send', key: 'seen', events: 8 },
+      { do: 'crash', node: 1, afterTicks: 0 },
+    ] as const;
+    observeSystems(
+      (kind) => kinds.push(kind),
+      () => resultOfRun(onePut, actions),
+    );
+    expect(kinds.filter((kind) => kind === 'cluster')).toHaveLength(1);
   });
 });
