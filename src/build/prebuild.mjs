@@ -51,6 +51,7 @@ const PARTS = {
       'src/labs/challenges',
       'src/labs/transactions',
       'src/labs/world',
+      'content/recorded/one-put',
       'content/recorded/vacuum',
       'content/recorded/sqlite',
     ],

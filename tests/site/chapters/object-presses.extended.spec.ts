@@ -21,7 +21,6 @@ const PAGES: Record<string, string> = {
   linearizability: 'distribution/linearizability',
   'scaling-writes': 'distribution/scaling-writes',
   'bad-delete': 'operation/backups',
-  'one-put': 'operation/one-put',
   rows: 'sql/rows',
   'scattered-rows': 'sql/indexes',
   pagination: 'sql/pagination',
@@ -107,11 +106,11 @@ for (const [path, selector, action] of ACTIONS)
     expect(trouble).toEqual([]);
   });
 
-test('operation/one-put: a referral pauses the put, and does not skip it', async ({ page }) => {
-  const figure = await open(page, 'operation/one-put');
-  await figure.getByRole('button', { name: 'Put', exact: true }).click();
+test('distribution/replica-lag: a referral pauses the press, and does not skip it', async ({ page }) => {
+  const figure = await open(page, 'distribution/replica-lag');
+  await figure.locator('[data-primary]').click();
   await objectIn(figure, '.machine').click();
-  await expect(captionOf(figure).getByRole('link')).toHaveText('transaction lab');
+  await expect(captionOf(figure).getByRole('link')).toHaveText('Raft lab');
   const { cursor, length } = await moment(figure);
   expect(cursor).toBeLessThan(length);
 });

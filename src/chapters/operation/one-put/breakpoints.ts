@@ -66,7 +66,7 @@ export default {
     path: 'engine/distributed/storage/reads.ts',
     symbol: 'Reads.#respond',
     line: "outcome: 'ok'",
-    values: ['version', labeled('bytes found', 'entries.length')],
+    values: [labeled('key', 'start'), 'version'],
   },
   elected: ELECTED,
   stalled: 'The running servers only send messages that get no reply.',

@@ -73,7 +73,10 @@ export class PutTracker {
         this.#isCarried = this.containsPut(bytes);
         return nameDatabaseMessage(bytes);
       },
-      stamp: (node) => (this.#node = node),
+      stamp: (node, timeTicks) => {
+        this.#node = node;
+        context.stamp(node, timeTicks);
+      },
       trace: (event) => this.#onEvent(event),
       onStep: (node) => this.#changed.delete(node) && this.#search(node),
     });

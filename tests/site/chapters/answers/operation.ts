@@ -1,5 +1,5 @@
 import { isAnsweredInTime } from '../../../../src/chapters/operation/one-put/ack-check.ts';
-import type { Phase } from '../../../../src/chapters/operation/one-put/phases.ts';
+import type { Phase } from '../../../../src/chapters/operation/one-put/events.ts';
 import { whenToAnswer } from '../../../../src/chapters/operation/one-put/scenario.ts';
 import type { PutAction } from '../../../../src/chapters/operation/one-put/world.ts';
 import { type Flips, flipsRight } from '../../../../src/chapters/operation/where-next/flips.ts';

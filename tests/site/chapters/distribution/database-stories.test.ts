@@ -95,19 +95,19 @@ test('operation/one-put: a put is acknowledged long before the servers are done 
   expect(sentences(player)).toMatchInlineSnapshot(`
     [
       "Client k sends its put of crab to A, the leader of the coordinators, and waits.",
-      "A appends crab to its Raft log. This copy is volatile until it is synced.",
+      "A appends crab to its Raft log, and sends it to the followers. Each copy is volatile until it is synced.",
+      "Two of the three disks have crab, so it would survive any power cut. No server knows that yet.",
       "After 2.9 ms, A learns that a majority has synced crab, so the put is committed.",
-      "Each storage server applies crab to its memtable and its own log, without a sync.",
-      "After 3.9 ms, client k receives the acknowledgment. No storage server has synced crab yet.",
+      "Two disks made crab safe after 2.4 ms, and the client is told OK after 3.9 ms. No storage server has synced it yet.",
     ]
   `);
   player.actInstead([SEND, SETTLE]);
   expect(sentences(player)).toMatchInlineSnapshot(`
     [
       "After 45 ms, the storage servers sync their logs, which makes crab durable there too.",
-      "After 204 ms, each storage server flushes crab from its full memtable to a table, and deletes its log.",
-      "After 548 ms, compaction rewrites crab into a merged table on each server, and deletes the first table.",
-      "One second after the put, 6 files contain crab. It was written to 12 files in total.",
+      "After 217 ms, each storage server flushes crab from its full memtable to a table, and deletes its log.",
+      "After 581 ms, compaction rewrites crab into a merged table on each server, and deletes the first table.",
+      "Now 6 files contain crab. It was written to 12 files in total, of which only two delayed the OK.",
     ]
   `);
 });

@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { load } from '../../../../src/chapters/operation/load/scenario.ts';
-import { onePut } from '../../../../src/chapters/operation/one-put/scenario.ts';
 import { twins } from '../../../../src/chapters/operation/simulation/scenario.ts';
 import { divergentClocks } from '../../../../src/chapters/operation/simulation/twin-run.ts';
 import { framesOf, stateUnder } from '../frames.ts';
@@ -14,16 +13,6 @@ test('operation/load: the queue has formed when the servers are said to fall beh
     player.actInstead([{ do: 'run', perSecond: 500, connections: 8, queueMax: null }]),
   );
   expect(stateUnder(frames, 2).waiting).toBeGreaterThan(50);
-});
-
-test('operation/one-put: each phase has begun when its time is quoted', {
-  tags: 'extended',
-}, () => {
-  const frames = framesOf(onePut, (player) => player.actInstead(onePut.script));
-  const first = framesOf(onePut, (player) => player.actInstead(onePut.script.slice(0, 1)));
-  expect(stateUnder(first, 3).began.majority).toBeDefined();
-  expect(stateUnder(frames, 2).began.table).toBeDefined();
-  expect(stateUnder(frames, 3).began.merge).toBeDefined();
 });
 
 test('operation/simulation: the election has begun when it is described', () => {

@@ -18,13 +18,42 @@ test('operation/one-put: the reader’s key ends up in six files', async ({ page
   await figure.getByLabel('Your key').fill('eel');
   await figure.getByRole('button', { name: 'Put', exact: true }).click();
   await toTheEnd(figure);
-  await expect(figure.getByText('unsynced', { exact: true })).toHaveCount(3);
-  await figure.getByRole('button', { name: 'Run the background work' }).click();
+  await expect(figure.locator('[data-part="memtable"]')).toHaveCount(3);
+  await figure.getByRole('button', { name: 'Flush' }).click();
   await toTheEnd(figure);
-  for (const concept of ['committed', 'durable'])
-    await expect(figure.locator(`.machine [data-concept="${concept}"]`)).toHaveText(
-      Array(3).fill(/eel/),
-    );
+  await expect(figure.locator('.machine .card')).toHaveText(Array(6).fill(/eel/));
+  await expect(figure.locator('[data-part="merged-table"]')).toHaveCount(3);
+});
+
+test('operation/one-put: the leader crashes while the put travels, and stays off for the next', {
+  tag: '@phone',
+}, async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto('operation/one-put/');
+  const figure = await startFigure(page, 'one-put');
+  const put = figure.getByRole('button', { name: 'Put', exact: true });
+  await put.click();
+  await expect(figure).toContainText('crab may be lost');
+  await figure.getByRole('button', { name: 'Crash A' }).click();
+  await expect(figure).toContainText('The client was told nothing');
+  await toTheEnd(figure);
+  await expect(figure).toContainText('The read finds crab, as the OK promised');
+  await put.click();
+  await toTheEnd(figure);
+  await expect(figure.getByRole('button', { name: 'Restart A' })).toBeVisible();
+  await expect(figure).toContainText('The client was told OK');
+});
+
+test('operation/one-put: two cuts in doubt have different outcomes', async ({ page }) => {
+  await page.goto('operation/one-put/');
+  const figure = await startFigure(page, 'one-put');
+  for (const outcome of ['That breaks no promise', 'The read finds crab, although']) {
+    await figure.getByRole('button', { name: 'Put', exact: true }).click();
+    await expect(figure).toContainText('crab may be lost');
+    await figure.getByRole('button', { name: 'Cut the power' }).click();
+    await toTheEnd(figure);
+    await expect(figure).toContainText(outcome);
+  }
 });
 
 test('operation/where-next: two changes, by pointer and by keyboard, lead to FoundationDB', async ({
