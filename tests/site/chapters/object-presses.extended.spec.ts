@@ -106,7 +106,9 @@ for (const [path, selector, action] of ACTIONS)
     expect(trouble).toEqual([]);
   });
 
-test('distribution/replica-lag: a referral pauses the press, and does not skip it', async ({ page }) => {
+test('distribution/replica-lag: a referral pauses the press, and does not skip it', async ({
+  page,
+}) => {
   const figure = await open(page, 'distribution/replica-lag');
   await figure.locator('[data-primary]').click();
   await objectIn(figure, '.machine').click();

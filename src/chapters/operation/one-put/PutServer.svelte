@@ -66,8 +66,17 @@ function conceptOf({ status }: PlacedCopy): string {
   >
     <i class="switch ui-center"><Icon name="power" size={16} /></i>
     <div class="rows">
-      <span class="memory">memory</span>
-      <span>{stored && stored.layer !== 'Raft log' ? stored.layer.split(' ')[0] : 'disk'}</span>
+      <span class="memory">{hasMemtable ? 'memtable' : 'memory'}</span>
+      <span>
+        {#if isStorage && stored}
+          {#each own.filter(({ status }) => status === 'deleted') as { layer }}<s>
+              {layer}
+            </s>{' '}{/each}
+          {stored.layer.split(' ')[0]}
+        {:else}
+          disk
+        {/if}
+      </span>
       {#each shown as copy (copy.file)}
         <b
           class="shape card ui-center"
@@ -128,6 +137,12 @@ function conceptOf({ status }: PlacedCopy): string {
 
 .storage .rows {
   text-align: end;
+}
+
+@container (width < 34rem) {
+  s {
+    display: none;
+  }
 }
 
 .memory {

@@ -96,6 +96,7 @@ function faultStage(passage: PutPassage, fault: Fault): Stage {
     caption: isRestart
       ? `${who} restarts, with only the data on its disk.`
       : [`${who} loses power, which erases its memory.`, ...effect],
+    from: struck,
     focus: fault.do === 'blackout' ? 'forecast' : `node-${fault.node}`,
     code: isRestart ? 'node.start' : 'node.crash',
     lastsWhile: (state) =>
@@ -115,7 +116,6 @@ function electionStage(passage: PutPassage, fault: Fault): Stage {
     name: 'Elect',
     phrase: `The coordinators ${isBlackout ? 'restart and ' : ''}hold an election`,
     caption: state.key ? sentence`${won} Its log ${has} ${code(state.key)}.` : won,
-    focus: 'clock',
     motionMsMax: 4500,
     code: elected ? { name: 'elected', at: elected } : 'summary',
     lastsWhile: ({ leader, key, flights }) => !leader || (!key && flights.length > 0),

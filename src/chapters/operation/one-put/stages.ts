@@ -12,7 +12,7 @@ import type { PutAction } from './world.ts';
 export type PutPassage = Passage<PutAction, PutState, PutEvent>;
 
 /** A step that covers the events up to the last one before which `lastsWhile` holds. */
-export interface Stage extends Pick<StepDraft, 'name' | 'caption' | 'focus' | 'code'> {
+export interface Stage extends Pick<StepDraft, 'name' | 'caption' | 'from' | 'focus' | 'code'> {
   readonly phrase: NonNullable<StepDraft['phrase']>;
   readonly motionMsMax?: number;
   lastsWhile(state: PutState): boolean;

@@ -6,6 +6,8 @@ import { onePut, SEND, SETTLE } from '../../../../src/chapters/operation/one-put
 import { PutWorld } from '../../../../src/chapters/operation/one-put/world.ts';
 import { observeSystems } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
+import { Player } from '../../../../src/kit/play/player.svelte.ts';
+import { useFrames, watch } from '../../kit/play/played.ts';
 
 describe('one put', () => {
   test.each(['crab', 'a', 'other', '00000'])('%s passes through all components in order', (key) => {
@@ -58,5 +60,30 @@ describe('one put', () => {
       () => resultOfRun(onePut, actions),
     );
     expect(kinds.filter((kind) => kind === 'cluster')).toHaveLength(1);
+  });
+});
+
+describe('a fault during the put', () => {
+  useFrames();
+
+  /** Returns the state in each tenth of a second after a fault that strikes as the put is copied. */
+  function statesAfter(fault) {
+    const player = new Player(onePut);
+    player.restInside(player.stepsOf(0)[1]!, 0.5);
+    player.act({ ...fault, afterTicks: 100 });
+    const states = [];
+    while (player.isMoving) states.push(watch(player, 100) && player.state);
+    return states;
+  }
+
+  test('each message is visible, although the timeouts are 200 times as long', () => {
+    const states = statesAfter({ do: 'crash', node: 1 });
+    const cargos = states.flatMap(({ flights }) => flights.map(({ cargo }) => cargo));
+    for (const cargo of ['vote?', 'yes', 'request', 'OK', 'read', 'value'])
+      expect(cargos.filter((one) => one === cargo).length, cargo).toBeGreaterThanOrEqual(3);
+  });
+
+  test('all machines lose power in the same frame', () => {
+    expect(statesAfter({ do: 'blackout', isLucky: false })[0].down).toHaveLength(7);
   });
 });
