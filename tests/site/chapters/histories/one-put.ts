@@ -1,7 +1,7 @@
 // The reader's own keys, and faults before, during and after the put.
 
-const put = (events) => ({ do: 'send', key: 'crab', events });
-const crash = (node) => ({ do: 'crash', node, afterTicks: 0 });
+const put = (events: number) => ({ do: 'send', key: 'crab', events });
+const crash = (node: number) => ({ do: 'crash', node, afterTicks: 0 });
 
 export default () => [
   [{ do: 'send', key: 'a' }, { do: 'settle' }],

@@ -15,23 +15,28 @@ import {
   running,
 } from '../../../../src/chapters/operation/one-put/projection.ts';
 import { onePut, SEND, SETTLE } from '../../../../src/chapters/operation/one-put/scenario.ts';
+import type { PutAction } from '../../../../src/chapters/operation/one-put/world.ts';
 import { Fold, Random } from '../../../../src/kit/engine.ts';
 import { captionOf, captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRun } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { Narration } from '../../../../src/kit/play/narration.ts';
 
-function play(actions) {
+type Played = ReturnType<typeof play>;
+type Moment = ReturnType<typeof momentsOf>[number];
+type Untimed = { readonly do: string; readonly isLucky?: boolean };
+
+function play(actions: readonly PutAction[]) {
   const result = run(onePut, { ...scriptOf(onePut), actions });
   expect(result.error, JSON.stringify(actions)).toBeUndefined();
   const fold = new Fold(onePut.initial, onePut.project, result.entries);
-  const stateAt = (cursor) => fold.at(cursor);
+  const stateAt = (cursor: number) => fold.at(cursor);
   const steps = new Narration(onePut, result, stateAt).stepsOf(actions.length - 1);
   return { ...result, stateAt, steps, state: stateAt(result.entries.length) };
 }
 
 /** The cursor positions at which playback can be seen, each with the time until the next. */
-function momentsOf({ entries }) {
+function momentsOf({ entries }: Played) {
   return entries.flatMap(({ timeTicks }, nth) => {
     const gapTicks = (entries[nth + 1]?.timeTicks ?? timeTicks + 2) - timeTicks;
     return gapTicks > 0 ? { cursor: nth + 1, afterTicks: gapTicks >> 1 } : [];
@@ -39,9 +44,9 @@ function momentsOf({ entries }) {
 }
 
 /** Applies an action at a moment, checks the result, and returns it. */
-function strike(before, { cursor, afterTicks }, action) {
+function strike(before: Played, { cursor, afterTicks }: Moment, action: Untimed): Played {
   const timed = action.do === 'settle' ? action : { ...action, afterTicks };
-  const after = play(actionsAt(before, cursor, timed, onePut.shorten));
+  const after = play(actionsAt(before, cursor, timed as PutAction, onePut.shorten));
   const where = JSON.stringify(after.history.actions);
   const [shown, { state, steps }] = [before.stateAt(cursor), after];
   checkRun(onePut, after);
@@ -50,9 +55,9 @@ function strike(before, { cursor, afterTicks }, action) {
     expect(hasBackgroundWork(state), where).toBe(false);
     return after;
   }
-  const result = captionText(steps.at(-1).caption);
+  const result = captionText(steps.at(-1)!.caption);
   if (process.env['SHOW_STORIES'])
-    for (const { phrase, caption } of steps)
+    for (const { phrase = '', caption } of steps)
       console.log(`STORY ${captionText(captionOf(phrase))} | ${captionText(caption)}`);
   if (!state.key) return after;
 
@@ -69,7 +74,7 @@ function strike(before, { cursor, afterTicks }, action) {
       expect(isFound, where).toBe(shown.fate === 'may be lost' && action.isLucky);
   }
   // A copy that was drawn on disk is there after the crash, and an unsynced one only by luck.
-  const struck = after.stateAt(momentsOf(after).find((one) => one.cursor > cursor).cursor);
+  const struck = after.stateAt(momentsOf(after).find((one) => one.cursor > cursor)!.cursor);
   for (const { node, file, status } of shown.copies) {
     const now = struck.copies.find((copy) => copy.node === node && copy.file === file)?.status;
     if (status === 'durable') expect(now, where).toBe('durable');
@@ -99,19 +104,22 @@ test('random series of faults, each at a random moment of the previous one', {
 }, () => {
   for (let seed = 0; seed < Number(process.env['SEEDS'] ?? 60); seed++) {
     const random = new Random(seed);
-    const pick = (list) => list[random.below(list.length)];
+    const pick = <T>(list: readonly T[]): T => list[random.below(list.length)]!;
     const stopped = SERVERS.filter(() => random.below(8) === 0);
-    let shown = play([...stopped.map((node) => ({ do: 'crash', node, afterTicks: 0 })), SEND]);
+    let shown = play([
+      ...stopped.map((node) => ({ do: 'crash', node, afterTicks: 0 }) as const),
+      SEND,
+    ]);
     for (let count = 0; count < 5; count++) {
       const moment = pick(
-        momentsOf(shown).filter(({ cursor }) => cursor > shown.spans.at(-1).first),
+        momentsOf(shown).filter(({ cursor }) => cursor > shown.spans.at(-1)!.first),
       );
       const state = shown.stateAt(moment.cursor);
       const node = pick([...SERVERS, ...COORDINATORS, ...state.down.filter((one) => one < 100)]);
       const toggle = { do: state.down.includes(node) ? 'restart' : 'crash', node };
       const canFlush = hasBackgroundWork(state) && hasMajority(state) && !isPutting(state);
       const others = [...(state.down.length < 7 ? CUTS : []), ...(canFlush ? [SETTLE] : [])];
-      shown = strike(shown, moment, pick([toggle, toggle, toggle, toggle, ...others]));
+      shown = strike(shown, moment, pick<Untimed>([toggle, toggle, toggle, toggle, ...others]));
     }
   }
 });

@@ -3,7 +3,7 @@ import { PHASES } from '../../../../src/chapters/operation/one-put/events.ts';
 import { DISK_BYTES, WAITS } from '../../../../src/chapters/operation/one-put/facts.ts';
 import { isLive } from '../../../../src/chapters/operation/one-put/projection.ts';
 import { onePut, SEND, SETTLE } from '../../../../src/chapters/operation/one-put/scenario.ts';
-import { PutWorld } from '../../../../src/chapters/operation/one-put/world.ts';
+import { type Fault, PutWorld } from '../../../../src/chapters/operation/one-put/world.ts';
 import { observeSystems } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
@@ -44,7 +44,7 @@ describe('one put', () => {
   });
 
   test.each(['a', 'zebra'])('the recorded forecasts are those that %s would get', (key) => {
-    const computing = { ...onePut, create: (context) => new PutWorld(context) };
+    const computing: typeof onePut = { ...onePut, create: (context) => new PutWorld(context) };
     const actions = [{ do: 'send', key }] as const;
     expect(resultOfRun(computing, actions).entries).toEqual(resultOfRun(onePut, actions).entries);
   });
@@ -67,23 +67,28 @@ describe('a fault during the put', () => {
   useFrames();
 
   /** Returns the state in each tenth of a second after a fault that strikes as the put is copied. */
-  function statesAfter(fault) {
+  function statesAfter(fault: Fault) {
     const player = new Player(onePut);
     player.restInside(player.stepsOf(0)[1]!, 0.5);
-    player.act({ ...fault, afterTicks: 100 });
+    player.act(fault);
     const states = [];
-    while (player.isMoving) states.push(watch(player, 100) && player.state);
+    while (player.isMoving) {
+      watch(player, 100);
+      states.push(player.state);
+    }
     return states;
   }
 
   test('each message is visible, although the timeouts are 200 times as long', () => {
-    const states = statesAfter({ do: 'crash', node: 1 });
+    const states = statesAfter({ do: 'crash', node: 1, afterTicks: 100 });
     const cargos = states.flatMap(({ flights }) => flights.map(({ cargo }) => cargo));
     for (const cargo of ['vote?', 'yes', 'request', 'OK', 'read', 'value'])
       expect(cargos.filter((one) => one === cargo).length, cargo).toBeGreaterThanOrEqual(3);
   });
 
   test('all machines lose power in the same frame', () => {
-    expect(statesAfter({ do: 'blackout', isLucky: false })[0].down).toHaveLength(7);
+    expect(statesAfter({ do: 'blackout', isLucky: false, afterTicks: 100 })[0]!.down).toHaveLength(
+      7,
+    );
   });
 });
