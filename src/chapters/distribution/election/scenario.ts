@@ -3,7 +3,9 @@
 import { unnamed } from '../../../kit/play/steps.ts';
 import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { buttonOf, type ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { narratePair } from '../../../kit/worlds/raft/narrate-pair.ts';
 import { type PairScenario, pairScenario } from '../../../kit/worlds/raft/pair.ts';
+import { withPhrases } from '../../../kit/worlds/raft/phrases.ts';
 import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 import { narrate } from './story.ts';
@@ -49,7 +51,7 @@ export const equalTimeouts = clusterScenario({
   seed: 2,
   clients: 0,
   raft: { electionTicksMin: ms(150), electionTicksMax: ms(151), preVote: false },
-  narrate: (passage) => unnamed(narrate(passage)),
+  narrate: (passage) => unnamed(withPhrases(passage, narrate(passage))),
   script: [{ do: 'run', ticks: ms(700) }],
   opening: 'All five servers time out after about 150 milliseconds. What happens then?',
   /** Opens before the first timeout, so that the figure does not answer the prediction. */
@@ -78,6 +80,11 @@ export const preVote: PairScenario = {
     prompt:
       'C leads term 1 in both clusters. Isolate B for 1.5 seconds, and then heal the network.',
   }),
+  narrate(passage) {
+    const steps = withPhrases(passage, narratePair(passage, PRE_VOTE_NAMES));
+    if (passage.action.do !== 'isolate') return steps;
+    return steps.map((step) => ({ ...step, phrase: step.phrase && 'Cut off, B keeps timing out' }));
+  },
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'net.links'),
   buttons({ sides }) {
     const isCut = sides[0].network.severed.length > 0;

@@ -6,6 +6,7 @@ import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts'
 import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
+import { withPhrases } from '../../../kit/worlds/raft/phrases.ts';
 import { partsOf } from '../../../kit/worlds/raft/situation.ts';
 import { msText } from '../../../kit/worlds/time.ts';
 import { labelMessages, type MessagesAction } from './actions.ts';
@@ -39,6 +40,8 @@ export function narrate(passage: MessagesPassage): StepDrafts {
   const trust = passage.all('peer.trust').at(-1);
   const steps = [
     suspicion && {
+      name: 'Timeout',
+      phrase: `${letterOf(suspicion.node)}’s timeout runs out`,
       caption: suspicionText(
         suspicion.node,
         suspicions.map(({ event }) => event),
@@ -48,13 +51,17 @@ export function narrate(passage: MessagesPassage): StepDrafts {
       focus: partsOf([suspicion.node]),
     },
     trust && {
+      name: 'Heartbeat',
+      phrase: 'Only a heartbeat ends a suspicion',
       caption: `${letterOf(trust.node)} hears from ${letterOf(trust.event.peer)} again, so it withdraws its suspicion.`,
       at: trust,
       focus: partsOf([trust.node]),
     },
   ].filter((step) => step !== undefined);
   steps.sort((a, b) => a.at.index - b.at.index);
-  return [causeOf(passage, steps[0]?.at.index ?? passage.end), ...steps, resultOf(passage.after)];
+  const cause = causeOf(passage, steps[0]?.at.index ?? passage.end);
+  const phrase = cause?.until === passage.end ? undefined : 'Servers judge only by heartbeats';
+  return withPhrases(passage, [cause, ...steps, { ...resultOf(passage.after), phrase }]);
 }
 
 /** Describes the action itself. The silence that follows a pause or a crash lasts to `quietEnd`. */
@@ -70,6 +77,10 @@ function causeOf(passage: MessagesPassage, quietEnd: number): StepDraft | undefi
       focus,
     };
   if (!first) return undefined;
+  if (action.do === 'slow' && action.stepTicks > 0) {
+    const phrase = `${letterOf(action.node)} slows down, and its messages queue`;
+    return { ...passage.stepAt(first, focus, 'Slow down')!, phrase, until: quietEnd };
+  }
   if (first.event.type !== 'node.pause' && first.event.type !== 'node.crash')
     return { caption: passage.describe(first), at: first, focus };
   const what = first.event.type === 'node.pause' ? 'is paused' : 'crashes';
@@ -78,7 +89,9 @@ function causeOf(passage: MessagesPassage, quietEnd: number): StepDraft | undefi
     ? 'but its peers see no change, because it was already silent'
     : 'so its heartbeats stop and its peers hear only silence';
   return {
+    name: 'Silence',
     caption: `${letterOf(first.node)} ${what}, ${effect}.`,
+    phrase: `${letterOf(first.node)} ${what}, and the silence grows`,
     until: quietEnd,
     code: first,
     focus,

@@ -2,6 +2,7 @@
 
 import { integer, oneOf } from '../../../kit/play/action-schema.ts';
 import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
+import { withPhrases } from '../../../kit/worlds/raft/phrases.ts';
 import { decisiveTrial } from './check.ts';
 import { projectTrial, startOf, type TrialView } from './projection.ts';
 import { nameOf, narrateTrial, TRIAL_EVENTS } from './story.ts';
@@ -70,7 +71,7 @@ function scenarioOf(
     poster: () => 1,
     narrate: (passage) =>
       passage.action.do === 'run'
-        ? narrateTrial(passage)
+        ? withPhrases(passage, narrateTrial(passage))
         : [{ caption: opening, focus: 'node-100', code: 'nothing' }],
     events: TRIAL_EVENTS,
     nodeName: nameOf,

@@ -21,41 +21,41 @@ export function narrateTrial(passage: TrialPassage): StepDrafts {
   const { waitedMs, response, server } = write.event;
   const focus = parts(ANN, server);
   const sent = passage.find('net.send', ({ event }) => event.from === server);
+  const cut = story === 'partition' ? 'The network fails, so C cannot reach A or B. ' : '';
   const saving: StepDrafts = [
     {
-      caption: `Ann saves ${NEW}. Her request goes to A, the leader.`,
+      name: 'Save',
+      caption: `${story === 'outage' ? 'B crashes. ' : cut}Ann saves ${NEW}. Her request goes to A, the leader.`,
+      phrase: `${cut && 'With C cut off, '}Ann saves ${NEW}`,
       until: sent,
       focus,
       code: 'write',
     },
     {
+      name: 'Replicate',
       caption:
         replicas === 1
           ? `A has logged ${NEW} as record 2, and responds without waiting for B or C.`
           : `A has logged ${NEW} as record 2, but won’t respond until ${replicas} servers have it.`,
+      phrase:
+        replicas === 1 ? 'A responds without waiting' : `A needs ${replicas} copies to respond`,
       until: write,
+      // Ann's next request replaces the response, so the step rests on it.
+      ...(replicas === 1 && { motionMs: 1300 }),
       code: 'saved',
       focus,
     },
   ];
-  const cause =
-    story === 'outage'
-      ? { caption: 'B crashes.', at: passage.find('node.crash'), focus: 'node-2' }
-      : story === 'partition' && {
-          caption: 'The network fails. C keeps running, but cannot reach A or B.',
-          at: passage.find('net.links'),
-          focus: 'node-3',
-        };
   const last = reads.at(-1)?.event;
   if (!last) {
     const caption = response
       ? `Ann’s change is saved after ${waitedMs} ms.`
       : `Fewer than ${replicas} servers have record 2, so Ann’s request times out.`;
-    return [cause, ...saving, { caption, focus }];
+    return [...saving, { caption, focus }];
   }
   if (story === 'reload') return [...saving, ...reloadSteps(passage, last)];
   if (story === 'failover') return [...saving, ...failoverSteps(passage, write.event, last)];
-  return [cause, ...saving, ...partitionSteps(passage, last)];
+  return [...saving, ...partitionSteps(passage, last)];
 }
 
 /** Returns the entry at which the last read reaches its server. */
@@ -80,14 +80,23 @@ function reloadSteps(passage: TrialPassage, read: Call): StepDrafts {
     ? `${name} has record 2, so Ann sees ${NEW}. Her read took ${read.waitedMs} ms.`
     : `Ann sees ${OLD}, although she just saved ${NEW}. Record 2 is still on its way to ${name}.`;
   return [
-    { caption: request, until: arrival, focus, code: { name: 'read', at: arrival } },
+    {
+      name: 'Reload',
+      caption: request,
+      phrase: `Ann reloads, and reads from ${name}`,
+      until: arrival,
+      focus,
+      code: { name: 'read', at: arrival },
+    },
     waits && {
+      name: 'Wait',
       caption: `${name} holds the read until record 2 arrives.`,
+      phrase: `${name} holds the read for record 2`,
       until: applied,
       focus,
       code: { name: 'hold', at: arrival },
     },
-    { caption: result, focus, code: 'respond' },
+    { caption: result, phrase: `${name} responds from its own log`, focus, code: 'respond' },
   ];
 }
 
@@ -97,12 +106,17 @@ function failoverSteps(passage: TrialPassage, write: Call, read: Call): StepDraf
   const isSent = Object.values(passage.after.logs).every((log) => log.includes(NEW));
   return [
     {
+      name: 'Reload',
       caption: `The save took ${write.waitedMs} ms. Ann reloads from the leader, and sees ${NEW}.`,
+      phrase: 'Ann reloads from the leader',
+      motionMs: 1600,
       at: passage.all('trial.response')[1],
       focus: parts(ANN),
     },
     {
+      name: 'Fail over',
       caption: `A crashes${isSent ? '' : ' before it has finished sending record 2'}, and the failover promotes ${name} to leader.`,
+      phrase: `A crashes, and ${name} takes over`,
       at: passage.find('trial.promote'),
       focus: parts(read.server),
     },
@@ -110,6 +124,7 @@ function failoverSteps(passage: TrialPassage, write: Call, read: Call): StepDraf
       caption: isKept
         ? `Ann reloads from ${name}, and still sees ${NEW}. ${name} had stored record 2 before A acknowledged it.`
         : `Ann reloads from ${name}, and sees ${OLD} again. ${name} never received record 2, so an acknowledged write is lost.`,
+      phrase: `Ann reloads from ${name}`,
       focus: parts(ANN, read.server),
     },
   ];
@@ -122,9 +137,10 @@ function partitionSteps(passage: TrialPassage, read: Call): StepDrafts {
   const result = read.response
     ? `${name} responds with ${OLD}, although ${NEW} was acknowledged. ${name} is available, but not consistent.`
     : `${name} cannot reach A to check, so Bob times out after ${read.waitedMs} ms. ${name} is consistent, but not available.`;
+  const phrase = read.response ? `${name} responds from its own log` : `${name} tries to reach A`;
   return [
-    { caption, until: arrivalOf(passage), focus },
-    { caption: result, focus },
+    { name: 'Read', caption, phrase: `Bob reads from ${name}`, until: arrivalOf(passage), focus },
+    { caption: result, phrase, motionMs: 2000, focus },
   ];
 }
 

@@ -56,7 +56,10 @@ const labelOf: Labeler = (message) => {
   const chunk = chunkOf(message);
   if (chunk)
     return `snapshot chunk ${Math.floor(chunk.from / chunkBytes) + 1} of ${Math.ceil(chunk.total / chunkBytes)}`;
-  if (message.name === 'snapshot-reply') return 'chunk received';
+  if (message.name === 'snapshot-reply') return transfer ? 'chunk received' : 'received';
+  const wanted = /try (\d+)/.exec(message.note)?.[1];
+  if (wanted) return `need entry ${wanted}`;
+  if (message.name === 'heartbeat' && has < last && !transfer) return 'heartbeat';
   const entries = message.name === 'append' ? /entr\w+ [\d.]+/.exec(message.note) : null;
   return entries?.[0].replace('..', ' to ');
 };

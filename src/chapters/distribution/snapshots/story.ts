@@ -12,6 +12,7 @@ import {
   eventSteps,
   narrateCluster,
 } from '../../../kit/worlds/raft/narrate.ts';
+import { withPhrases } from '../../../kit/worlds/raft/phrases.ts';
 import { partsOf } from '../../../kit/worlds/raft/situation.ts';
 import { slowMotionMs } from '../../../kit/worlds/time.ts';
 
@@ -65,7 +66,7 @@ export function narrate(passage: ClusterPassage): StepDrafts {
   const isWrite = action.do === 'stage' && action.stage.startsWith('Write');
   const steps =
     transferSteps(passage) ?? (isWrite ? writeSteps(passage, source.id) : eventSteps(passage));
-  return [...steps, resultOf(catchUpOf(after))];
+  return withPhrases(passage, [...steps, resultOf(catchUpOf(after))]);
 }
 
 /** Tells how the leader's log grew, and how a snapshot replaced part of it. */
@@ -75,13 +76,21 @@ function writeSteps(passage: ClusterPassage, leader: number): StepDrafts {
   const name = letterOf(leader);
   return [
     {
+      name: 'Write',
       caption: `The client writes, and each write adds an entry to ${name}’s log.`,
+      phrase: 'Each write adds a log entry',
+      from: appended,
       until: compacted?.index ?? passage.end,
+      motionMs: 2000,
       code: appended ?? 'summary',
       focus: partsOf([leader]),
     },
     compacted && {
+      name: 'Compact',
       caption: `${name} saves its data in a snapshot, and discards the entries up to ${compacted.event.firstIndex - 1}.`,
+      phrase: 'The oldest entries are now a snapshot',
+      motionMs: 2000,
+      until: passage.all('raft.commit').findLast((at) => at.index > compacted.index),
       at: compacted,
       focus: `snapshot-${leader}`,
     },
@@ -117,38 +126,54 @@ function transferSteps(passage: ClusterPassage): StepDrafts | undefined {
       'net.send',
       ({ index, event }) => index > repeated.index && event.name === 'snapshot',
     );
+  const confirmed = passage.find('raft.progress', ({ index }) => index > install.index);
   return [
     {
+      name: 'Check',
       caption: `C needs entry ${lastIndex(follower.log) + 1} next, but ${name}’s log now starts after entry ${source.log.base}.`,
+      phrase: `C needs entries that ${name} has discarded`,
+      from: passage.find('net.send', ({ event }) => event.to === LAGGARD),
       at: first.index,
       code: wasSending ? 'summary' : { name: 'gap', at: first },
       focus: 'gap',
     },
     {
+      name: 'Send',
       caption: `${name} sends its ${first.event.totalBytes}-byte snapshot instead${first.event.offsetBytes > 0 ? ', from where it left off' : `, in ${plural(count, 'chunk')}`}.`,
+      phrase: `${name} sends its snapshot in chunks`,
       until: resent ? isLost : install.index,
       code: first,
       focus: `snapshot-${first.node}`,
       motionMs: slowMotionMs(first, (resent && isLost) ?? install),
     },
     resent && {
+      name: 'Recover',
       caption: `A chunk was lost, so C hasn’t confirmed it. After a heartbeat, ${name} sends the same chunk again.`,
+      phrase: `The chunk is lost, and ${name} waits`,
+      motionMs: 1000,
       at: resent,
       code: { name: 'repeat', at: repeated },
       focus: 'gap',
     },
     {
+      name: 'Install',
       caption: `C installs the complete snapshot, which replaces entries 1 to ${install.event.index}.`,
+      phrase: resent
+        ? `${name} resends it, and the transfer continues`
+        : 'C installs the complete snapshot',
       at: install,
+      until: resent ? undefined : confirmed,
       focus: `snapshot-${LAGGARD}`,
     },
     !resent &&
       appended && {
+        name: 'Replicate',
         caption: `The later entries are still in ${name}’s log, so they need no snapshot.`,
+        phrase: `The later entries come from ${name}’s log`,
         until: appended,
         code: 'rest',
         focus: partsOf([first.node]),
-        motionMs: slowMotionMs(install, appended),
+        motionMs: 1500,
       },
   ];
 }
@@ -176,7 +201,7 @@ function resultOf({ source, follower, isCut, needsSnapshot, transfer }: CatchUp)
     );
   return step(
     follower.log.base > 0
-      ? `C is up to date: its snapshot covers entries 1 to ${follower.log.base}, and anything later arrives by normal replication.`
+      ? `C is up to date. Its snapshot takes the place of entries 1 to ${follower.log.base}, so only the later entries have to come from ${leader}’s log.`
       : `C is up to date, with the same log as ${leader}.`,
   );
 }

@@ -125,7 +125,7 @@ describe('the narration', () => {
   test('reports a split vote, and no winner', () => {
     const text = sentencesOf(equalTimeouts, { do: 'run', ticks: 400_000 }).join(' ');
     expect(text).toMatchInlineSnapshot(
-      `"B’s election timer has expired, so B asks for votes in term 1. The vote in term 1 was split among A, B, C, D and E, so B times out and starts term 2. C has also timed out, so it asks for votes in term 2 as a rival candidate. The vote of term 2 is split among A, B, C, D and E, so no candidate has 3 votes. No term has had a leader."`,
+      `"The vote in term 1 was split among A, B, C, D and E, so B times out and starts term 2. The vote of term 2 is split among A, B, C, D and E, so no candidate has 3 votes. No term has had a leader."`,
     );
     expect(text).not.toContain('wins');
   });

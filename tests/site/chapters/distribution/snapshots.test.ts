@@ -61,7 +61,7 @@ describe('the narration', () => {
         "A sends its 136-byte snapshot instead, in 3 chunks.",
         "C installs the complete snapshot, which replaces entries 1 to 6.",
         "The later entries are still in A’s log, so they need no snapshot.",
-        "C is up to date: its snapshot covers entries 1 to 6, and anything later arrives by normal replication.",
+        "C is up to date. Its snapshot takes the place of entries 1 to 6, so only the later entries have to come from A’s log.",
       ]
     `);
   });
