@@ -7,7 +7,9 @@ import Tally from '../../../kit/draw/raft/Tally.svelte';
 import { type Labeler, labeledView } from '../../../kit/draw/raft/view.ts';
 import { ringLayout, type Spots } from '../../../kit/draw/raft-layout.ts';
 import type { DrawnServer } from '../../../kit/draw/raft-view.ts';
-import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
+import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
+import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
+import { appendOf } from '../../../kit/worlds/projections/cluster-network.ts';
 import { confirmsEntries, voteLabel } from '../../../kit/worlds/raft/scene.ts';
 import { changeOf, currentOf, electionIn } from './quorums.ts';
 import { FIVE, THREE } from './scenario.ts';
@@ -29,14 +31,23 @@ const SPOTS: Spots = { 1: [42, 23], 2: [16, 51], 3: [42, 79], 4: [84, 79], 5: [8
 const CENTER = [42, 42];
 
 const labelOf: Labeler = (message, state) => {
-  if (isDirect) return '';
-  if (message.name === 'append') return state.operations.length > 0 ? 'change' : 'entry';
-  return confirmsEntries(message, state) ? 'stored' : voteLabel(message);
+  const { kind, name, from, to, note } = message;
+  if (isDirect || kind === 'heartbeat') return '';
+  // A repeated message would cover the first one.
+  const same = state.network.messages.filter((one) => one.from === from && one.note === note);
+  if (same.find((one) => one.to === to && one.fate === 'flying') !== message) return undefined;
+  if (name === 'append') {
+    const entry = entryAt(nodeOf(state, from)!.log, appendOf(note).last);
+    return entry?.kind === 'configuration' ? 'change' : 'entry';
+  }
+  if (confirmsEntries(message, state)) return 'stored';
+  return voteLabel(message) ?? (isChanging ? undefined : '');
 };
 
 const { old, next } = $derived(
   isDirect ? { old: electionIn(now, THREE), next: electionIn(now, FIVE) } : changeOf(now),
 );
+const isChanging = $derived(!!old || changeOf(now).isPending);
 const leader = $derived(leadersOf(now)[0]?.id);
 const members = $derived([...new Set([...next.voters, ...(old?.voters ?? [])])]);
 const links = $derived(
@@ -80,7 +91,7 @@ function statusOf({ id, role }: DrawnServer): string {
     view={labeledView(now, labelOf)}
     {nowTicks}
     layout={{ spots: SPOTS, links }}
-    hasTimers={false}
+    hasTimers={!leader && !isDirect}
     isCompact
     {...selecting}
   >
@@ -94,7 +105,7 @@ function statusOf({ id, role }: DrawnServer): string {
     {/snippet}
     {#each outlines as { set, isOuter, isCentered } (set)}
       <b class={['name', { outer: isOuter, centered: isCentered }]} data-set={set}>
-        {old || !changeOf(now).isCommitted ? `${set} set` : 'voters'}
+        {isChanging ? `${set} set` : 'voters'}
       </b>
     {/each}
     {@render children?.()}

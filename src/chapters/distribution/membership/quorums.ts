@@ -3,13 +3,13 @@
 import { type ConfigurationView, majority } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
+import { type LogView, lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import { confirmedBy } from '../../../kit/worlds/raft/scene.ts';
 
 export interface Quorum {
   readonly label: string;
   readonly voters: readonly number[];
-  /** The running voters that are known to have stored the configuration, or to have voted. */
+  /** The running voters that count toward the majority. */
   readonly counted: readonly number[];
   readonly needed: number;
 }
@@ -18,25 +18,31 @@ export interface Change {
   /** Undefined except during joint consensus. */
   readonly old: Quorum | undefined;
   readonly next: Quorum;
-  readonly isCommitted: boolean;
+  /** Set while the leader replicates a configuration that it has appended. */
+  readonly isPending: boolean;
 }
 
 const NO_MEMBERS: ConfigurationView = { voters: [], outgoing: [], learners: [] };
 
-/** Returns the newest leader's configuration or, without a leader, that of the longest log. */
+/** Returns the newest leader's configuration or, without a leader, that of the most up-to-date log. */
 export function currentOf(state: ClusterState): ConfigurationView {
   const [leader] = leadersOf(state);
-  const longest = state.nodes.toSorted((a, b) => lastIndex(b.log) - lastIndex(a.log))[0];
-  return (leader ?? longest)?.configuration ?? NO_MEMBERS;
+  const termOf = ({ entries }: LogView) => entries.at(-1)?.term ?? 0;
+  const [newest] = state.nodes.toSorted(
+    ({ log: a }, { log: b }) => termOf(b) - termOf(a) || lastIndex(b) - lastIndex(a),
+  );
+  return (leader ?? newest)?.configuration ?? NO_MEMBERS;
 }
 
+/** Counts the voters that have stored the configuration or, without a leader, all that run. */
 export function changeOf(state: ClusterState): Change {
   const { voters, outgoing } = currentOf(state);
   const [leader] = leadersOf(state);
   const entry = leader?.log.entries.findLast(({ kind }) => kind === 'configuration');
   const index = entry?.index ?? (leader ? lastIndex(leader.log) : 0);
-  const confirmed = leader ? confirmedBy(leader, index) : [];
-  const isCommitted = leader !== undefined && (!entry || index <= leader.log.commitIndex);
+  const confirmed = leader ? confirmedBy(leader, index) : state.nodes.map(({ id }) => id);
+  // A new leader does not know yet whether the entries of earlier terms are committed.
+  const isPending = !!leader && entry?.term === leader.term && index > leader.log.commitIndex;
   const isJoint = outgoing.length > 0;
   const quorumOf = (label: string, ids: readonly number[]): Quorum => ({
     label,
@@ -44,10 +50,12 @@ export function changeOf(state: ClusterState): Change {
     counted: confirmed.filter((id) => ids.includes(id) && nodeOf(state, id)?.machine !== 'down'),
     needed: majority(ids.length),
   });
+  const verb = leader ? 'Stored' : 'Running';
+  const settled = leader ? 'Latest entry on' : 'Running voters';
   return {
-    old: isJoint ? quorumOf('Stored in old set', outgoing) : undefined,
-    next: quorumOf(isCommitted && !isJoint ? 'Latest entry on' : 'Stored in new set', voters),
-    isCommitted,
+    old: isJoint ? quorumOf(`${verb} in old set`, outgoing) : undefined,
+    next: quorumOf(isPending || isJoint ? `${verb} in new set` : settled, voters),
+    isPending,
   };
 }
 

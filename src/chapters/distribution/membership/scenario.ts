@@ -1,11 +1,12 @@
 // Scenarios for the membership figures: a live cluster that grows and shrinks, and a cluster whose
 // servers disagree about the membership.
 
-import { FIRST_CLIENT, type Founders, type ReplicaView } from '../../../kit/engine.ts';
+import { BEHAVIOR_VERSION, FIRST_CLIENT, type Founders } from '../../../kit/engine.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
 import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
-import { type ClusterState, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import { type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
+import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
+import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
+import { type ClusterAction, clusterLabel, isAtOnce } from '../../../kit/worlds/raft/actions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
 import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { restartButton } from '../../../kit/worlds/raft/scene.ts';
@@ -47,13 +48,12 @@ function untilLed(world: ClusterWorld): void {
   world.run(ms(80));
 }
 
-const REMOVE = 'Remove the leader';
 const PARTITIONED = 'Add during a partition';
 
 export const ELECT: ClusterAction = { do: 'stage', stage: 'A leader' };
 export const GROW = configure({ voters: FIVE });
 export const ADD_LEARNER = configure({ voters: THREE, learners: [4] });
-export const REMOVE_LEADER: ClusterAction = { do: 'stage', stage: REMOVE, forTicks: SETTLE_TICKS };
+export const REMOVE_C = configure({ voters: [1, 2, 4, 5] });
 export const CRASH_A: ClusterAction = { do: 'crash', node: 1, forTicks: ms(400) };
 export const HEAL: ClusterAction = { do: 'heal', forTicks: SETTLE_TICKS };
 /** Stops before A and B time out, while the change is still blocked. */
@@ -65,16 +65,19 @@ export const GROW_PARTITIONED: ClusterAction = {
 
 /** Requests five voters, and cuts off A and B as soon as the leader has started the change. */
 function partitionDuringChange(world: ClusterWorld): void {
-  const [leader = 0] = world.leaders();
-  const lastIndex = () => world.logOf(leader)?.lastIndex ?? 0;
-  const before = lastIndex();
-  request(world, { voters: FIVE });
-  world.run(SETTLE_TICKS, () => lastIndex() > before);
+  const [leader] = world.leaders();
+  const lastOf = () => world.logOf(leader ?? 0)?.lastIndex ?? 0;
+  const before = lastOf();
+  const command = { call: 'configure', voters: FIVE, via: leader };
+  world.act({ do: 'command', node: FIRST_CLIENT, command });
+  world.run(SETTLE_TICKS, () => lastOf() > before);
   world.act({ do: 'partition', groups: SIDES });
 }
 
-function request(world: ClusterWorld, members: Members): void {
-  world.act({ do: 'command', node: FIRST_CLIENT, command: { call: 'configure', ...members } });
+/** Sends a request only once, because a retry could take effect during a later press. */
+function toLeader(world: ClusterWorld, action: ClusterAction): ClusterAction {
+  if (action.do !== 'command') return action;
+  return { ...action, command: { ...(action.command as object), via: world.leaders()[0] } };
 }
 
 export const membership: ClusterScenario = {
@@ -84,7 +87,7 @@ export const membership: ClusterScenario = {
     seed: 4,
     servers: 3,
     spares: 2,
-    stages: { 'A leader': untilLed, [REMOVE]: dropLeader, [PARTITIONED]: partitionDuringChange },
+    stages: { 'A leader': untilLed, [PARTITIONED]: partitionDuringChange },
     watch: raftInvariants(),
     script: [ELECT, GROW],
     opening: 'A, B and C form a cluster. D and E are running, but are not members yet.',
@@ -93,14 +96,22 @@ export const membership: ClusterScenario = {
     prompt:
       'A, B and C are the voters, so any 2 of them are a majority. Add D and E to grow the cluster to five, or select a server.',
   }),
+  version: BEHAVIOR_VERSION + 1,
+  apply: (world, action) => world.apply(toLeader(world, action)),
+  atOnce: (action) => action.do !== 'command' && isAtOnce(action),
   label: (action) => (action.do === 'command' ? 'Change the members' : clusterLabel(action)),
   buttons: buttonsOf,
 };
 
 /** Returns the reason that the members cannot change now, if any. */
 function whyBusy(state: ClusterState): string | undefined {
-  const { old, isCommitted } = changeOf(state);
-  return isCommitted && !old ? undefined : 'A change needs a leader and no change in progress.';
+  const [leader] = leadersOf(state);
+  const latest = state.operations.at(-1);
+  // An earlier leader may have crashed without responding.
+  const ledFromTicks = state.terms.find(({ term }) => term === leader?.term)?.leaderFromTicks ?? 0;
+  const isAsked = latest?.outcome === 'open' && latest.invokedAtTicks >= ledFromTicks;
+  const isReady = leader && leader.log.commitIndex === lastIndex(leader.log) && !isAsked;
+  return isReady ? undefined : 'A change needs a leader and no change in progress.';
 }
 
 /** Returns the actions on one server. */
@@ -145,17 +156,6 @@ function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
             unavailable: isThree ? busy : 'The voters must be A, B and C.',
           },
   ];
-}
-
-/** Requests the removal of the current leader. */
-function dropLeader(world: ClusterWorld): void {
-  const [leader] = world.leaders();
-  if (leader === undefined) return;
-  const { raft } = (world.simulator.node(leader).program ?? {}) as Partial<ReplicaView>;
-  const now = raft?.status().configuration;
-  if (now === undefined) return;
-  const voters = now.voters.filter((id) => id !== leader);
-  request(world, { voters, learners: now.learners });
 }
 
 /**

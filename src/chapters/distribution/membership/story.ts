@@ -1,7 +1,7 @@
 // The narration of the membership figures.
 
 import { captionOf } from '../../../kit/play/caption.ts';
-import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
+import { endOfDraft, type StepDraft, type StepDrafts } from '../../../kit/play/steps.ts';
 import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { causeStep } from '../../../kit/worlds/raft/key-events.ts';
@@ -10,141 +10,169 @@ import {
   eventSteps,
   narrateCluster,
 } from '../../../kit/worlds/raft/narrate.ts';
-import { partsOf, situationOf } from '../../../kit/worlds/raft/situation.ts';
-import { slowMotionMs } from '../../../kit/worlds/time.ts';
+import { withPhrases } from '../../../kit/worlds/raft/phrases.ts';
+import { partsOf, situationOf, troubleOf } from '../../../kit/worlds/raft/situation.ts';
 import { type Change, changeOf, currentOf, type Quorum } from './quorums.ts';
 
 type Entry = ClusterPassage['entries'][number];
 
 const isReached = ({ counted, needed }: Quorum) => counted.length >= needed;
 
+/** The key events that are narrated besides the change itself. */
+const TOPICS = /^(partition|deposed|candidate|rival|split|leader)/;
+
 export function narrateChange(passage: ClusterPassage): StepDrafts {
   const [leader] = leadersOf(passage.before);
-  const isKept = leader && leadersOf(passage.after)[0]?.term === leader.term;
-  const steps = isKept && (jointSteps(passage, leader.id) ?? singleSteps(passage, leader.id));
-  if (steps && !passage.after.violation) return steps;
+  const change = leader ? (jointSteps(passage, leader.id) ?? singleSteps(passage, leader.id)) : [];
   // The drawing has no client.
-  const events = eventSteps(passage, ({ topic }) => topic !== 'retry' && topic !== 'client.return');
-  const result = situationOf(passage.after);
-  const isRemoved = leader && !currentOf(passage.after).voters.includes(leader.id);
-  const removal = isRemoved ? [`${letterOf(leader.id)} is no longer a voter. `] : [];
-  return [
-    ...events.filter((step) => step.at !== passage.find('client.invoke')),
-    { ...result, caption: [...removal, ...captionOf(result.caption)] },
-  ];
+  const events = eventSteps(passage, ({ topic }) => TOPICS.test(topic)).filter(
+    ({ at }) => at !== passage.find('client.invoke'),
+  );
+  const steps = [...change, ...events].filter((step) => typeof step === 'object');
+  steps.sort((a, b) => endOfDraft(a)! - endOfDraft(b)!);
+  return withPhrases(passage, [...steps, { code: 'summary', ...resultOf(passage) }]);
 }
 
 /** Narrates a change that takes one entry, or that the leader rejects. */
-function singleSteps(passage: ClusterPassage, leader: number): StepDrafts | undefined {
-  const rejected = passage.find('raft.absent', ({ event }) => event.refused);
-  if (rejected) {
-    const { voters, servers } = rejected.event;
-    const caption = `${letterOf(leader)} rejects the change, because the new set of ${lettersText(voters)} would have no majority without ${lettersText(servers)}.`;
-    return [{ caption, at: rejected, focus: partsOf(servers) }];
-  }
+function singleSteps(passage: ClusterPassage, leader: number): StepDrafts {
+  const name = letterOf(leader);
+  const rejected = rejectionIn(passage);
   const change = passage.find('raft.configuration', ({ node }) => node === leader);
-  const commit = passage.find('raft.commit', ({ node }) => node === leader);
-  if (!change || !commit || change.event.configuration.outgoing.length > 0) return undefined;
-  const { voters, learners } = currentOf(passage.after);
-  const { needed } = changeOf(passage.after).next;
+  const commit = change && commitAfter(passage, change);
   return [
-    {
-      caption: `At most one voter changes, so ${letterOf(leader)} appends the new configuration directly.`,
-      from: change,
+    rejected && {
+      name: 'Check',
+      caption: `${name} first checks the new set, but has no response from ${lettersText(rejected.event.servers)} within an election timeout.`,
+      phrase: `${name} checks that the new set responds`,
+      at: rejected,
+      focus: partsOf(rejected.event.servers),
+    },
+    change && {
+      caption: `At most one voter changes, so ${name} appends the new configuration directly.`,
       at: change,
       code: 'joint',
       focus: 'new',
     },
-    {
+    commit && {
+      name: 'Replicate',
+      caption: `A majority has stored the new configuration, so ${name} commits it.`,
+      phrase: 'This change takes only one entry',
+      from: change,
       at: commit,
-      caption: `A majority has stored the new configuration, so ${letterOf(leader)} commits it.`,
       focus: 'new',
-      motionMs: slowMotionMs(change, commit),
     },
-    learners.length > 0
-      ? {
-          caption: `As a learner, ${lettersText(learners)} receives the log but isn’t counted, so a majority is still ${needed} of ${voters.length}.`,
-          focus: partsOf(learners),
-          code: 'summary',
-        }
-      : { ...resultOf(changeOf(passage.after)), code: 'summary' },
   ];
 }
 
-/** Narrates a change by joint consensus. */
+/** Narrates a change by joint consensus, or the part of it that remained. */
 function jointSteps(passage: ClusterPassage, leader: number): StepDrafts | undefined {
   const name = letterOf(leader);
   const changes = passage.all('raft.configuration').filter(({ node }) => node === leader);
   const joint = changes.find(({ event }) => event.configuration.outgoing.length > 0);
   if (!joint && !changeOf(passage.before).old) return undefined;
   const left = changes.find(({ event }) => event.configuration.outgoing.length === 0);
-  if (joint && left && left.index < joint.index) return undefined;
-  const isJoint = ({ index }: { index: number }) =>
-    index > (joint?.index ?? -1) && index < (left?.index ?? passage.end);
+  const isJoint = ({ node, index }: Entry) =>
+    node === leader && index > (joint?.index ?? -1) && index < (left?.index ?? passage.end);
   const counts = passage
     .all('raft.progress')
     .filter(isJoint)
     .map((at) => ({ at, ...changeOf(passage.stateAfter(at)) }));
   const half = counts.find(({ old, next }) => old && isReached(old) !== isReached(next));
-  const cut = passage.find(
-    'net.links',
-    (at) => isJoint(at) && at.index < (half?.at.index ?? passage.end),
-  );
-  const commit =
-    left && passage.all('raft.commit').findLast((at) => at.node === leader && isJoint(at));
-  const settled =
-    left && passage.find('raft.commit', (at) => at.node === leader && at.index > left.index);
-  const halfway = left && !(joint && cut) ? half?.at : undefined;
-  // Each step plays the messages since the previous step slowly enough to follow.
-  const since = (from: Entry | undefined, to: Entry) =>
-    from && { motionMs: slowMotionMs(from, to) };
+  const commit = left && passage.all('raft.commit').findLast(isJoint);
+  const settled = left && commitAfter(passage, left);
+  // A count changes at the start of a step, so that it stays in view.
+  const justBefore = ({ index }: Entry) =>
+    passage.all('net.deliver').findLast((at) => at.index < index)?.index ?? index;
+  const counted = half?.at ?? commit;
+  const sent = commit && counted ? justBefore(counted) : (counts.at(-1)?.at ?? joint);
+  const route = passage.find('net.links') ? 'can’t cross the partition' : 'goes to both sets';
   return [
-    joint && {
-      caption: `${name} appends a joint configuration, which lists the old and new sets of voters. Decisions now need a majority of each.`,
+    sent !== undefined && {
+      name: 'Send',
+      caption: joint
+        ? `${name} appends a joint configuration, which lists the old and new sets of voters. Decisions now need a majority of each.`
+        : `${name} keeps sending the joint configuration to the voters that lack it.`,
+      phrase: joint ? `The joint configuration ${route}` : `${name} contacts the other voters`,
       from: joint,
-      at: joint,
-      code: 'joint',
+      until: sent,
+      code: joint ? { name: 'joint', at: joint } : 'summary',
       focus: ['old', 'new'],
-    },
-    cut && {
-      ...causeStep(cut, passage.stateAfter(cut), passage.describe(cut)),
-      at: cut,
     },
     half &&
-      halfway && {
-        ...resultOf(half),
-        at: halfway,
-        code: 'halfway',
-        ...since(cut ?? joint, halfway),
+      commit && {
+        ...jointResult(half),
+        name: 'Count',
+        phrase: 'One majority is not enough',
+        from: half.at,
+        until: justBefore(commit),
+        motionMs: 2200,
+        code: { name: 'halfway', at: half.at },
       },
     commit && {
+      name: 'Commit',
       caption: `Both majorities have stored the joint configuration, so ${name} commits it.`,
+      phrase: `With both majorities, ${name} commits it`,
       at: commit,
+      motionMs: 0,
       code: 'majorities',
       focus: ['old', 'new'],
-      ...since(halfway, commit),
     },
-    left &&
-      settled && {
-        caption: `${name} then replicates a second entry, which lists only the new set.`,
-        until: settled,
-        code: { name: 'leave', at: left },
-        focus: 'new',
-        ...since(left, settled),
-      },
-    { ...resultOf(changeOf(passage.after)), code: half && !left ? 'majorities' : 'summary' },
+    settled && {
+      name: 'Switch',
+      caption: `${name} then replicates a second entry, which lists only the new set.`,
+      phrase: 'A second entry retires the old set',
+      until: settled,
+      code: { name: 'leave', at: left },
+      focus: 'new',
+    },
   ];
 }
 
-function resultOf({ old, next, isCommitted }: Change): StepDraft {
-  if (!old)
+function commitAfter(passage: ClusterPassage, change: Entry) {
+  return passage.find('raft.commit', (at) => at.node === change.node && at.index > change.index);
+}
+
+function rejectionIn(passage: ClusterPassage) {
+  return passage.find('raft.absent', ({ event }) => event.refused);
+}
+
+function resultOf(passage: ClusterPassage): StepDraft {
+  const { before, after } = passage;
+  const change = changeOf(after);
+  const { voters, needed } = change.next;
+  const [[former], [leader]] = [leadersOf(before), leadersOf(after)];
+  const rejected = rejectionIn(passage);
+  if (leader && change.old && !after.violation) return jointResult(change);
+  if (former && former.id !== leader?.id && !voters.includes(former.id)) {
+    const { caption, ...step } = situationOf(after);
+    const removal = `${letterOf(former.id)} is no longer a voter. `;
+    return { ...step, caption: [removal, ...captionOf(caption)] };
+  }
+  if (rejected) {
+    const { voters, servers } = rejected.event;
+    const caption = `${letterOf(rejected.node)} rejects the change, because the new set of ${lettersText(voters)} would have no majority without ${lettersText(servers)}.`;
+    return { caption, focus: partsOf(servers) };
+  }
+  const { learners } = currentOf(after);
+  const isChanged = passage.all('raft.configuration').some(({ node }) => node === leader?.id);
+  if (troubleOf(after) || change.isPending || !isChanged) return situationOf(after);
+  if (learners.length > currentOf(before).learners.length)
     return {
-      caption: isCommitted
-        ? `The voters are now ${lettersText(next.voters)}, and a majority is ${next.needed} of ${next.voters.length}. At no point could two separate majorities decide.`
-        : 'The leader replicates the new configuration, which needs only a majority of the new set.',
-      focus: 'new',
+      caption: `As a learner, ${lettersText(learners)} receives the log but isn’t counted, so a majority is still ${needed} of ${voters.length}.`,
+      focus: partsOf(learners),
     };
-  if (isReached(old) === isReached(next))
+  const reason =
+    former && jointSteps(passage, former.id)
+      ? 'In between, a decision needed a majority of both sets.'
+      : 'At no point could two separate majorities decide.';
+  return {
+    caption: `The voters are now ${lettersText(voters)}, and a majority is ${needed} of ${voters.length}. ${reason}`,
+    focus: 'new',
+  };
+}
+
+function jointResult({ old, next }: Change): StepDraft {
+  if (!old || isReached(old) === isReached(next))
     return {
       caption:
         'The joint configuration is still in effect, so neither set of voters can decide alone.',
@@ -166,15 +194,17 @@ export function narrateDirectSwitch(passage: ClusterPassage): StepDrafts {
   const [leader, rival] = leadersOf(passage.after);
   const why =
     rival && rival.term === leader?.term ? [' Their majorities have no server in common.'] : [];
-  return [
+  return withPhrases(passage, [
     cut && { ...causeStep(cut, passage.stateAfter(cut), passage.describe(cut)), at: cut },
     ...wins.slice(0, 2).map((at) => {
       const set = at.node <= 3 ? 'old' : 'new';
       const caption = `${letterOf(at.node)} has the votes of a majority of the ${set} set, so it becomes the leader of term ${at.event.term}.`;
-      return { caption, at, focus: set };
+      const phrase = `${letterOf(at.node)} needs votes from the ${set} set`;
+      const from = passage.find('raft.role', ({ node }) => node === at.node);
+      return { caption, phrase, from, at, focus: set };
     }),
     { ...result, caption: [...captionOf(result.caption), ...why] },
-  ];
+  ]);
 }
 
 /** Narrates one manual move by the most significant event that it causes. */

@@ -7,19 +7,19 @@ import {
   configure,
   GROW_PARTITIONED,
   membership,
-  serverButtons,
+  REMOVE_C,
 } from '../../../../src/chapters/distribution/membership/scenario.ts';
-import { type Founders, Random } from '../../../../src/kit/engine.ts';
+import type { Founders } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind, checkRun } from '../../../../src/kit/play/check-scenario.ts';
-import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { leadersOf, nodeOf } from '../../../../src/kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 const grown = (...actions: ClusterAction[]) =>
   resultOfRun(membership, [...membership.script, ...actions]);
-const remove: ClusterAction = { do: 'stage', stage: 'Remove the leader', forTicks: 1_500_000 };
+const remove: ClusterAction = { ...REMOVE_C, forTicks: 1_500_000 };
 
 describe('the live cluster', () => {
   test('rewinds, with a change of every kind', { tags: 'extended' }, () => {
@@ -148,7 +148,7 @@ describe('the narration', () => {
         "With B and C, a majority of the old set has the change. The change must also reach 3 of the 5 servers in the new set.",
         "Both majorities have stored the joint configuration, so C commits it.",
         "C then replicates a second entry, which lists only the new set.",
-        "The voters are now A, B, C, D and E, and a majority is 3 of 5. At no point could two separate majorities decide.",
+        "The voters are now A, B, C, D and E, and a majority is 3 of 5. In between, a decision needed a majority of both sets.",
       ]
     `);
   });
@@ -158,17 +158,4 @@ describe('the narration', () => {
       `"With C, D and E, a majority of the new set has the change. The change must also reach 2 of the 3 servers in the old set."`,
     );
   });
-});
-
-test('the servers’ menus give a valid run in any order', { tags: 'extended' }, () => {
-  for (let seed = 1; seed <= 6; seed++) {
-    const random = new Random(seed);
-    const actions = membership.script.slice(0, 1);
-    for (let press = 0; press < 6; press++) {
-      const buttons = serverButtons(resultOfRun(membership, actions).state, random.between(1, 5));
-      actions.push(random.pick(buttons.filter(({ unavailable }) => !unavailable)).action);
-    }
-    expect(resultOfRun(membership, actions).state.violation).toBeUndefined();
-    checkRun(membership, run(membership, { ...scriptOf(membership), actions }));
-  }
 });
