@@ -105,7 +105,6 @@ function transferSteps(passage: ClusterPassage): StepDrafts | undefined {
     .filter(({ event }) => event.to === LAGGARD && event.index === install?.event.index);
   const [first] = chunks;
   if (!install || !first || first.index > install.index) return undefined;
-  const { follower, source } = catchUpOf(passage.stateAfter(first));
   const name = letterOf(first.node);
   const count = new Set(chunks.map(({ event }) => event.offsetBytes)).size;
   const isLost = passage.find('net.drop', ({ event }) => event.reason === 'dropped by hand');
@@ -114,29 +113,13 @@ function transferSteps(passage: ClusterPassage): StepDrafts | undefined {
   const appended =
     isBehind &&
     passage.find('raft.append', ({ node, index }) => node === LAGGARD && index > install.index);
-  const wasSending = catchUpOf(passage.before).source.peers.some(
-    ({ peer, state }) => peer === LAGGARD && state === 'snapshot',
-  );
   const repeated =
     isLost &&
     chunks.find(({ event }, nth) => event.offsetBytes === chunks[nth - 1]?.event.offsetBytes);
-  const resent =
-    repeated &&
-    passage.find(
-      'net.send',
-      ({ index, event }) => index > repeated.index && event.name === 'snapshot',
-    );
+  const resent = repeated && passage.find('net.send', ({ index }) => index > repeated.index);
   const confirmed = passage.find('raft.progress', ({ index }) => index > install.index);
   return [
-    {
-      name: 'Check',
-      caption: `C needs entry ${lastIndex(follower.log) + 1} next, but ${name}’s log now starts after entry ${source.log.base}.`,
-      phrase: `C needs entries that ${name} has discarded`,
-      from: passage.find('net.send', ({ event }) => event.to === LAGGARD),
-      at: first.index,
-      code: wasSending ? 'summary' : { name: 'gap', at: first },
-      focus: 'gap',
-    },
+    gapStep(passage, first),
     {
       name: 'Send',
       caption: `${name} sends its ${first.event.totalBytes}-byte snapshot instead${first.event.offsetBytes > 0 ? ', from where it left off' : `, in ${plural(count, 'chunk')}`}.`,
@@ -176,6 +159,23 @@ function transferSteps(passage: ClusterPassage): StepDrafts | undefined {
         motionMs: 1500,
       },
   ];
+}
+
+/** Tells why the leader sends its `first` chunk. */
+function gapStep(passage: ClusterPassage, first: ClusterPassage['entries'][number]): StepDraft {
+  const { follower, source } = catchUpOf(passage.stateAfter(first));
+  const wasSending = catchUpOf(passage.before).source.peers.some(
+    ({ peer, state }) => peer === LAGGARD && state === 'snapshot',
+  );
+  return {
+    name: 'Check',
+    caption: `C needs entry ${lastIndex(follower.log) + 1} next, but ${letterOf(first.node)}’s log now starts after entry ${source.log.base}.`,
+    phrase: `C needs entries that ${letterOf(first.node)} has discarded`,
+    from: passage.find('net.send', ({ event }) => event.to === LAGGARD),
+    at: first.index,
+    code: wasSending ? 'summary' : { name: 'gap', at: first },
+    focus: 'gap',
+  };
 }
 
 function resultOf({ source, follower, isCut, needsSnapshot, transfer }: CatchUp): StepDraft {
