@@ -51,7 +51,9 @@ export const equalTimeouts = clusterScenario({
   seed: 2,
   clients: 0,
   raft: { electionTicksMin: ms(150), electionTicksMax: ms(151), preVote: false },
-  narrate: (passage) => unnamed(withPhrases(passage, narrate(passage))),
+  // The rivals time out within a millisecond, so only the first timeout remains as a detail.
+  narrate: (passage) =>
+    unnamed(withPhrases(passage, narrate(passage)).filter((one, nth) => !one.isDetail || nth < 1)),
   script: [{ do: 'run', ticks: ms(700) }],
   opening: 'All five servers time out after about 150 milliseconds. What happens then?',
   /** Opens before the first timeout, so that the figure does not answer the prediction. */

@@ -141,9 +141,7 @@ function transferSteps(passage: ClusterPassage): StepDrafts | undefined {
     {
       name: 'Install',
       caption: `C installs the complete snapshot, which replaces entries 1 to ${install.event.index}.`,
-      phrase: resent
-        ? `${name} resends it, and the transfer continues`
-        : 'C installs the complete snapshot',
+      phrase: resent ? 'The transfer resumes from that chunk' : 'C installs the complete snapshot',
       at: install,
       until: resent ? undefined : confirmed,
       focus: `snapshot-${LAGGARD}`,
