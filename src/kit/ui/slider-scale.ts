@@ -86,7 +86,7 @@ export class StepScale implements Scale {
     const { currentStep: step, cursor, between, isMoving, playing } = this.#player;
     const segment = this.#segmentOf(step);
     if (!step || !segment) return this.#valueOutsideSteps;
-    const isReached = step.isDetail || cursor >= step.end || (isMoving && !playing);
+    const isReached = between || cursor >= step.end || (isMoving && !playing);
     if (between && !step.isDetail) return valueIn(segment, between.progress);
     const { steps } = segment;
     const reached = (steps.findIndex((one) => isSameStep(one, step)) + 1) / steps.length;

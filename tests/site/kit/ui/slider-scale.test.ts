@@ -184,3 +184,21 @@ test('a drag rests inside a continuous step', () => {
   expect(player.between?.progress).toBeCloseTo(0.5);
   expect(scale.value).toBeCloseTo(value);
 });
+
+test('inside a detail that has several events, Step moves the thumb to its end', () => {
+  const player = new Player({
+    ...narrated,
+    narrate: ({ entries }) => [
+      { caption: 'detail', at: entries[3], isDetail: true },
+      { caption: 'end' },
+    ],
+  });
+  player.seek(player.length);
+  player.act(write(8));
+  player.seek(player.run.spans.at(-1)!.first + 2);
+  const scale = scaleOf(player);
+  const { value } = scale;
+  player.forward();
+  expect(settle(player)).toBe('detail');
+  expect(scale.value).toBeGreaterThan(value);
+});
