@@ -9,7 +9,6 @@
 //
 // Elements that appear and disappear during playback have their own group. The site's style sheets
 // use sibling selectors (`* + *`), so inserting an element restyles all of its siblings.
-import '../styles/cluster.css';
 import type { Snippet } from 'svelte';
 import type { HTMLAttributes } from 'svelte/elements';
 import type { Selection } from './cluster-selection.ts';
@@ -141,10 +140,7 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
 </script>
 
 <div
-  class={[
-    'scene',
-    { ring: layout.ring, crowded: layout.ring === 'crowded', tall: layout.ring === 'tall' },
-  ]}
+  class={['scene', layout.ring && ['ring', layout.ring]]}
   role="group"
   aria-label="Servers and messages in flight"
   style:--clients={clientIds.length}
@@ -282,6 +278,7 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
   position: absolute;
   inset: 0 auto auto 0;
   translate: -50% -50%;
+  pointer-events: none;
   will-change: transform;
 }
 
@@ -293,7 +290,6 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
   font-size: var(--text-min);
   font-weight: 600;
   white-space: nowrap;
-  pointer-events: none;
 }
 
 /* On a phone, a label is wider than the gap between two servers of a ring. */
@@ -324,10 +320,6 @@ function buttonOf(kind: Selection['kind'], id: number): HTMLAttributes<HTMLEleme
 .scene [role='button'] {
   cursor: pointer;
   pointer-events: auto;
-}
-
-.cross {
-  pointer-events: none;
 }
 
 .cross::before {

@@ -99,17 +99,15 @@ const HUED_NODE_MAX = 7;
     <div class="timer"><i class="ui-fill" style:scale="{timerLeft.toFixed(2)} 1"></i></div>
   {/if}
   <div class="contents">{@render children?.()}</div>
-  {#if isKilled}
-    <span class="tag ui-label">killed</span>
-  {:else if isDown}
+  {#if isDown && !isKilled}
     <span class="tag off ui-label">
       <svg viewBox="0 0 22 12" aria-hidden="true">
         <path d="M0 5h5V3l3-3h6v2h6v2h-6v4h6v2h-6v2H8L5 9V7H0z" />
       </svg>
       off
     </span>
-  {:else if warning}
-    <span class="tag ui-label">{warning}</span>
+  {:else if isKilled || warning}
+    <span class="tag ui-label">{isKilled ? 'killed' : warning}</span>
   {/if}
 </div>
 

@@ -3,7 +3,7 @@
 import '../styles/cluster.css';
 import type { Attachment } from 'svelte/attachments';
 
-const TRAVELERS = '.message, .flight';
+const TRAVELERS = '.message[data-kind], .flight';
 /** These keep their labels in preference to the others. */
 const CHOSEN = '[aria-pressed="true"], .followed';
 /** The margin of a text's box, in pixels, that has no ink and may be covered. */
@@ -23,23 +23,24 @@ export function foldLabels(frame: () => unknown): Attachment {
 function fold(root: Element): void {
   const travelers = [...root.querySelectorAll(TRAVELERS)]
     .map((element) => ({ element, box: element.getBoundingClientRect() }))
-    .filter(({ element, box }) => box.right > 0 && !element.matches('.dot, :empty'))
+    .filter(({ box }) => box.right > 0)
     .sort((a, b) => Number(b.element.matches(CHOSEN)) - Number(a.element.matches(CHOSEN)));
   const taken = travelers.length > 0 ? textBoxes(root) : [];
   for (const { element, box } of travelers) {
-    const isFolded = taken.some((other) => covers(box, other));
+    const hasLabel = !element.matches(':empty, .dot, :has(.dot, .cross)');
+    const isFolded = hasLabel && taken.some((other) => covers(box, other));
     element.toggleAttribute('data-folded', isFolded);
-    if (!isFolded) taken.push(box);
+    if (hasLabel && !isFolded) taken.push(box);
   }
 }
 
-/** Returns the box of each line of text that does not travel. */
+/** Returns the box of each line of text that stays in place. A log's text may have scrolled away. */
 function textBoxes(node: Node, range = new Range()): DOMRect[] {
   if (node instanceof Text && node.data.trim()) {
     range.selectNode(node);
     return [...range.getClientRects()];
   }
-  if (node instanceof Element && node.matches(`${TRAVELERS}, .sr-only`)) return [];
+  if (node instanceof Element && node.matches(`${TRAVELERS}, .sr-only, .logs`)) return [];
   return [...node.childNodes].flatMap((child) => textBoxes(child, range));
 }
 

@@ -3,6 +3,7 @@
 // the main actions, and a panel below it has the presets and the choice of cluster.
 
 import { onMount } from 'svelte';
+import { columnsOf } from '../../kit/draw/logs/layout.ts';
 import ClusterFigure from '../../kit/draw/raft/ClusterFigure.svelte';
 import TermTape from '../../kit/draw/TermTape.svelte';
 import { carriedWrite } from '../../kit/page/carried-write.ts';
@@ -71,8 +72,9 @@ onMount(openLink);
 <svelte:window onhashchange={openLink} />
 
 <div
-  class="simulator"
+  class="simulator wide-map"
   data-compact-terms
+  style:--slots={Math.max(3, columnsOf(player.state).length)}
   style:--servers={player.state.nodes.length}
   data-opens={LINKED_IDS.join(' ')}
   bind:this={root}

@@ -20,24 +20,17 @@ const bob = operationsOf('Bob');
 
 export function competeForWrite({ key, value }: Write): Scene {
   const renamed = `${key < SPLIT_KEY ? 'saved' : 'kept'}/${key}`;
-  const preparation = [
+  const script = [
+    { ...START, key, value },
     ...[ann.get(key), bob.get(key)],
     ...[ann.delete(key), ann.put(renamed, value), bob.put(key, updated(value, 'Bob'))],
   ];
-  const prompt = sentence`Three Raft servers, the coordinators, keep the log, and S1 and S2 store the keys. Ann’s transaction will rename ${word(key)}, while Bob’s updates it.`;
+  const prompt = sentence`Ann’s transaction renames ${word(key)}, while Bob’s updates it. A shaded band marks each read, and the writes wait in the clients until they commit.`;
 
   function narrate(passage: LabPassage): StepDrafts {
-    const { action, after } = passage;
     const version = passage.find('lab.append')?.event.version;
-    if (action.do === 'start') return [{ caption: prompt }];
-    if (action.do !== 'commit') {
-      const name = `${action.client} ${action.do}s`;
-      if (after.operationCount < preparation.length)
-        return transactionLab.narrate(passage).map((step) => step && { ...step, name });
-      const caption = sentence`Both read ${word(key)}, and a shaded band marks each read. Their writes wait in the clients: Ann’s rename is a delete on one server and a put on the other.`;
-      return [{ name, caption, focus: ['operation-3', 'operation-4'] }];
-    }
-    if (action.client === 'Bob') {
+    if (passage.action.do !== 'commit') return [{ caption: prompt }];
+    if (passage.action.client === 'Bob') {
       const caption = sentence`Bob’s update would bring ${word(key)} back. But the key has changed since he read it, inside his band, so the coordinators abort his transaction, and he must retry.`;
       return [{ name: 'Validate', caption, focus: `entry-${version}` }];
     }
@@ -45,23 +38,22 @@ export function competeForWrite({ key, value }: Write): Scene {
       {
         name: 'Validate',
         caption:
-          'Both of Ann’s writes go into one log entry. Nothing that she read has changed, so it commits.',
+          'Three Raft servers, the coordinators, put both of Ann’s writes into one log entry. Nothing that she read has changed, so it commits.',
         at: passage.find('lab.decide'),
         focus: `entry-${version}`,
       },
       {
         name: 'Apply',
-        caption: `The delete and the put both take effect at version ${version}, their entry’s place in the log. A transaction’s writes survive together or not at all.`,
+        caption: `The storage servers, S1 and S2, apply the delete and the put at version ${version}, the entry’s place in the log. A transaction’s writes survive together or not at all.`,
         focus: `version-${version}`,
       },
     ];
   }
 
-  const script = [{ ...START, key, value }];
+  const scenario = { ...transactionLab, id: 'tour', script, prompt, narrate };
   return {
-    player: new Player({ ...transactionLab, id: 'tour', script, prompt, narrate }),
+    player: new Player({ ...scenario, setupCount: script.length }),
     presses: [
-      { label: 'Begin both transactions', actionsOf: () => preparation },
       { label: 'Commit Ann’s', actionsOf: () => [ann.commit] },
       { label: 'Commit Bob’s', actionsOf: () => [bob.commit] },
     ],

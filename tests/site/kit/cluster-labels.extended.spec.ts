@@ -3,7 +3,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { coveredLabels } from '../../support/browser/covered-labels.ts';
 import { SHORT_PHONE } from '../../support/browser/devices.ts';
-import type { Hooked } from '../../support/browser/figure.ts';
+import { moment } from '../../support/browser/figure.ts';
 import { start } from '../../support/browser/pages.ts';
 
 const SIZES = { laptop: { width: 1280, height: 650 }, phone: SHORT_PHONE };
@@ -25,6 +25,11 @@ async function coveredAfter(button: Locator, drawing: Locator, seconds: number):
   await drawing.scrollIntoViewIfNeeded();
   for (let ms = 0; ms < seconds * 1000; ms += FRAME_MS) {
     await page.clock.runFor(FRAME_MS);
+    // A change of state, such as an entry that slides into a log, does not follow the held clock.
+    await drawing.evaluate((root) => {
+      for (const one of root.getAnimations({ subtree: true }))
+        if (one.playState === 'running') one.finish();
+    });
     for (const line of await drawing.evaluate(coveredLabels)) found.add(line);
   }
   return [...found];
@@ -38,11 +43,10 @@ for (const [size, viewport] of Object.entries(SIZES))
       test(`no label covers another in distribution/${chapter}`, async ({ page }) => {
         await page.clock.install();
         const figure = await open(page, `distribution/${chapter}/`);
-        const cursor = () => figure.evaluate((root) => (root as Hooked).ferrisFigure.cursor);
-        const before = await cursor();
+        const { cursor } = await moment(figure);
         const button = figure.locator('[data-primary]');
         expect(await coveredAfter(button, figure.locator('.figure-stage'), 10)).toEqual([]);
-        expect(await cursor()).toBeGreaterThan(before);
+        expect((await moment(figure)).cursor).toBeGreaterThan(cursor);
       });
 
     test('no coin covers a label on the home page', async ({ page }) => {
@@ -52,6 +56,24 @@ for (const [size, viewport] of Object.entries(SIZES))
       const kill = figure.getByRole('button', { name: 'Kill the leader' });
       expect(await coveredAfter(kill, figure.locator('.machine-map'), 12)).toEqual([]);
     });
+
+    for (const path of ['lab/world/', 'tour/#stop-7', 'tour/#stop-8']) {
+      test(`no label covers another in ${path}`, async ({ page }) => {
+        await page.clock.install();
+        await page.goto(path);
+        const figure = page.locator('.figure', { has: page.locator('.log-map') });
+        await start(figure);
+        const button = figure.locator('[data-primary]');
+        expect(await coveredAfter(button, figure.locator('.log-map'), 10)).toEqual([]);
+      });
+
+      test(`three entries fill the logs of ${path}`, async ({ page }) => {
+        await page.goto(path);
+        const logs = await page.locator('.logs').boundingBox();
+        const entry = await page.locator('.logs .cell').first().boundingBox();
+        expect(entry!.width).toBeGreaterThan(logs!.width * 0.28);
+      });
+    }
 
     for (const chapter of ['election', 'replication', 'membership'])
       test(`a menu opens at its server in distribution/${chapter}`, async ({ page }) => {

@@ -59,6 +59,8 @@ for (const [key, value] of [
           'title',
           `${key} = ${value}`,
         );
+        for (const operation of await figure.locator('.client li').all())
+          await expect(operation).toBeInViewport(WHOLE);
         do {
           const caption = await captionOf(figure).textContent();
           const label = await button.textContent();
@@ -67,9 +69,6 @@ for (const [key, value] of [
           await expect(captionOf(figure)).not.toHaveText(caption!);
           await expect(figure).toBeInViewport(WHOLE);
           await expect.poll(() => button.boundingBox()).toEqual(buttonBox);
-          if (label?.includes('Begin both'))
-            for (const operation of await figure.locator('.client li').all())
-              await expect(operation).toBeInViewport(WHOLE);
           if (label?.includes('Crash the leader'))
             await expect(figure.getByText('no: E’s log is behind')).toHaveCount(2);
         } while (!(await button.textContent())?.includes('Next:'));

@@ -25,6 +25,7 @@ export async function coveredLabels(root: Element): Promise<string[]> {
     const nodes = [...element.childNodes].filter((one) => one instanceof Text && one.data.trim());
     const isVisible = element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
     if (nodes.length === 0 || !isVisible || element.closest('.sr-only')) return [];
+    if (element.matches('.cross')) return []; // a mark, of which several may be in one place
     const { webkitTextFillColor: color, backgroundColor } = getComputedStyle(element);
     if (color === 'rgba(0, 0, 0, 0)') return [];
     const lines = nodes.flatMap((node) => {

@@ -32,7 +32,7 @@ const cables = $derived(
         const isCut = isOutCut || isInCut;
         const direction = (isOutCut ? [a, b] : [b, a]).map(nameOf).join(' to ');
         const curve = curveOf(from, to);
-        const cable = {
+        return {
           between: [a, b] as const,
           path: pathOf(curve),
           middle: transformOf(pointOn(curve, 0.5)),
@@ -42,10 +42,8 @@ const cables = $derived(
           isBusy:
             leaderOf && to.tier === 'clients' ? a === leaderOf(b) : a === leader || b === leader,
           isPeer: isCoordinator(to),
-          hasHandle: isCoordinator(to),
           isStraight: curve[0].y === curve[1].y,
         };
-        return [cable];
       }),
     )
     .sort((a, b) => Number(a.isPeer) - Number(b.isPeer)),
@@ -53,16 +51,16 @@ const cables = $derived(
 </script>
 
 <svg viewBox="0 0 100 {ROWS.storage.top}" preserveAspectRatio="none" aria-hidden="true">
-  {#each cables as { between, path, title, isCut, isBusy, isPeer, hasHandle } (between.join())}
+  {#each cables as { between, path, title, isCut, isBusy, isPeer } (between.join())}
     <g class={{ busy: isBusy, peer: isPeer, cut: isCut }}>
-      {#if hasHandle}<path class="casing" d={path} />{/if}
+      {#if isPeer}<path class="casing" d={path} />{/if}
       <path class="wire" d={path} />
       {#if oncable && (isBusy || isCut || isPeer)}
         <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (the machine menu has the same actions) -->
         <path
           class="grip"
           d={path}
-          data-cable={hasHandle ? undefined : between.join('-')}
+          data-cable={isPeer ? undefined : between.join('-')}
           onclick={() => oncable(between, !isCut)}
         >
           <title>{title}</title>
@@ -71,8 +69,8 @@ const cables = $derived(
     </g>
   {/each}
 </svg>
-{#each cables as { between, middle, title, isCut, oneWay, hasHandle, isStraight } (between.join())}
-  {#if oncable && hasHandle}
+{#each cables as { between, middle, title, isCut, oneWay, isPeer, isStraight } (between.join())}
+  {#if oncable && isPeer}
     <span
       class={['handle', { raised: isStraight && !isCut }]}
       data-cable={between.join('-')}
@@ -86,7 +84,7 @@ const cables = $derived(
     <span class="label break" style:transform={middle} aria-hidden="true">
       ×{oneWay && ` ${oneWay}`}
     </span>
-  {:else if oncable && hasHandle}
+  {:else if oncable && isPeer}
     <span class="label" style:transform={middle} aria-hidden="true">
       {between.map(nameOf).join('–')}
     </span>
@@ -140,7 +138,6 @@ g.cut path.wire {
 }
 
 .grip {
-  stroke: transparent;
   stroke-width: 26;
   cursor: pointer;
   pointer-events: stroke;

@@ -181,7 +181,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
     {#if isCoordinator && insideCoordinator}
       {@render insideCoordinator(id)}
     {:else if isCoordinator && isCompact}
-      <p class="role">{mark ? '' : status}</p>
+      <p class="ui-center">{mark ? '' : status}</p>
     {:else if isCoordinator}
       <CoordinatorLog {node} timerAtTicks={leader === undefined ? nowTicks : undefined} />
     {:else if inside}
@@ -368,17 +368,9 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
   visibility: hidden;
 }
 
-.role {
-  text-align: center;
-}
-
 @container map (width < 26rem) {
   .short > :global(*) {
     --unit: 0.86px;
-  }
-
-  .short .tier {
-    top: calc(var(--top) * var(--unit) - 1.9rem);
   }
 
   .short .legend {

@@ -160,7 +160,6 @@ function follow(flight: Flight | undefined): void {
   font-weight: 700;
   line-height: 1.5rem;
   text-align: center;
-  pointer-events: none;
   will-change: transform;
 }
 
@@ -193,7 +192,8 @@ function follow(flight: Flight | undefined): void {
   color: var(--wrong);
 }
 
-[data-cargo='vote'] {
+[data-cargo='vote'],
+[data-cargo='copy'] {
   background: var(--r-candidate);
   border-radius: var(--radius);
   line-height: 1.1rem;
@@ -202,9 +202,6 @@ function follow(flight: Flight | undefined): void {
 
 [data-cargo='copy'] {
   background: var(--c-volatile);
-  border-radius: var(--radius);
-  line-height: 1.1rem;
-  color: var(--on-solid);
 }
 
 .flight:empty {
