@@ -9,8 +9,9 @@ import { labeledView } from '../../../kit/draw/raft/view.ts';
 import type { Spots } from '../../../kit/draw/raft-layout.ts';
 import { FIRST_CLIENT, majority } from '../../../kit/engine.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
+import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import { copyOn, labelOf, latestWrite } from './story.ts';
+import { copyOn, entryOn, labelOf, latestWrite } from './story.ts';
 
 interface Props extends Pick<
   ComponentProps<typeof RaftCluster>,
@@ -24,11 +25,6 @@ let { state: now, nowTicks, ...selecting }: Props = $props();
 const WHERE = { none: 'no copy', volatile: 'in memory', durable: 'on disk' } as const;
 
 const write = $derived(latestWrite(now));
-const isCommitted = $derived(
-  now.nodes.some(
-    (node) => copyOn(node, write?.entry) !== 'none' && node.log.commitIndex >= write!.entry!.index,
-  ),
-);
 /** The server drawn on top: the leader, or the last server that led. */
 const head = $derived(
   leadersOf(now)[0]?.id ?? now.terms.findLast(({ leader }) => leader)?.leader ?? 3,
@@ -40,6 +36,14 @@ const spots: Spots = $derived({
   ...Object.fromEntries(followers.map((id, at) => [id, [12 + 25.3 * at, 81]])),
 });
 const links = $derived([FIRST_CLIENT, ...followers].map((id) => [head, id] as const));
+
+/** Reports whether any server knows that this server's entry for the write is committed. */
+function isCommitted(node: NodeView): boolean {
+  const { index = 0, term } = entryOn(node, write) ?? {};
+  return now.nodes.some(
+    ({ log }) => log.commitIndex >= index && entryAt(log, index)?.term === term,
+  );
+}
 </script>
 
 <Tally
@@ -57,14 +61,14 @@ const links = $derived([FIRST_CLIENT, ...followers].map((id) => [head, id] as co
   >
     {#snippet inside({ id })}
       {const node = $derived(now.nodes[id - 1] as NodeView)}
-      {const copy = $derived(copyOn(node, write?.entry))}
+      {const copy = $derived(copyOn(node, write))}
       {const applied = $derived(appliedOn(now, node))}
       {const value = $derived(
         typeof applied === 'object' && node.machine !== 'down' ? applied.value : '',
       )}
       <span
         class={['ui-cell', { shape: copy !== 'none' }]}
-        data-concept={isCommitted && copy === 'durable' ? 'committed' : copy}
+        data-concept={copy === 'durable' && isCommitted(node) ? 'committed' : copy}
       >
         {copy === 'none' ? '' : write?.text}
       </span>

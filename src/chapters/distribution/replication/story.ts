@@ -12,7 +12,7 @@ import {
   leadersOf,
 } from '../../../kit/worlds/projections/cluster.ts';
 import type { OperationView } from '../../../kit/worlds/projections/cluster-clients.ts';
-import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
+import type { LogEntry } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import type { ClusterAction, Timed } from '../../../kit/worlds/raft/actions.ts';
 import {
@@ -29,8 +29,8 @@ export interface Write {
   /** For example, `x = 3`. */
   readonly text: string;
   readonly operation: OperationView;
-  /** Undefined until a leader has appended the write. */
-  readonly entry: CommandView | undefined;
+  /** The entries that leaders have appended for it. A retry adds another. */
+  readonly entries: readonly CommandView[];
   /** The servers that the current leader knows to have the write on disk. */
   readonly confirmed: readonly number[];
 }
@@ -39,36 +39,45 @@ export function latestWrite(state: ClusterState): Write | undefined {
   const operation = state.operations.findLast(({ call }) => call === 'put');
   if (!operation) return undefined;
   const { key, value, client, request } = operation;
-  const entry = state.commands.findLast((one) =>
+  const entries = state.commands.filter((one) =>
     one.isApplied
       ? one.client === client && one.request === request
       : one.call.endsWith(`"${value}"`),
   );
   const [leader] = leadersOf(state);
-  const isHeld = entry && leader && copyOn(leader, entry) !== 'none';
-  const confirmed = isHeld ? confirmedBy(leader, entry.index) : [];
-  return { text: `${key} = ${value}`, operation, entry, confirmed };
+  const held = leader && entryOn(leader, { entries });
+  const confirmed = held ? confirmedBy(leader, held.index) : [];
+  return { text: `${key} = ${value}`, operation, entries, confirmed };
 }
 
-/** Returns the state of a server's copy of an entry. */
-export function copyOn(
-  { log, machine }: NodeView,
-  command: CommandView | undefined,
-): 'none' | 'volatile' | 'durable' {
-  const entry = command && entryAt(log, command.index);
-  if (!entry || entry.term !== command.term) return 'none';
-  if (entry.persisted) return 'durable';
-  return machine === 'down' ? 'none' : 'volatile';
+type Entries = Pick<Write, 'entries'> | undefined;
+
+/** Returns the first entry of a server's log that holds the write. */
+export function entryOn({ log }: NodeView, write: Entries): LogEntry | undefined {
+  return log.entries.find(({ index, term }) =>
+    write?.entries.some((one) => one.index === index && one.term === term),
+  );
+}
+
+/** Returns the state of a server's copy of the write. */
+export function copyOn(node: NodeView, write: Entries): 'none' | 'volatile' | 'durable' {
+  const entry = entryOn(node, write);
+  if (entry?.persisted) return 'durable';
+  return entry && node.machine !== 'down' ? 'volatile' : 'none';
 }
 
 export const labelOf: Labeler = (message, state) => {
-  if (confirmsEntries(message, state)) return 'stored';
+  // A follower can confirm an entry twice at once, and the two labels would cover each other.
+  const first = state.network.messages.find(
+    (one) => one.from === message.from && one.fate === 'flying' && confirmsEntries(one, state),
+  );
+  if (message === first) return 'stored';
   if (message.name === 'reply') return message.note.endsWith('ok') ? 'OK' : 'retry';
   if (message.name !== 'request' && message.name !== 'append') return undefined;
   const write = latestWrite(state);
   if (message.name === 'request') return message.note.replace(/^put |"/g, '');
   const last = Number(/(\d+), commit/.exec(message.note)?.[1]);
-  return write?.entry?.index === last ? write.text : 'entry';
+  return write?.entries.some(({ index }) => index === last) ? write.text : 'entry';
 };
 
 /** A write that stops at its acknowledgment, so that the figure rests on the copies it needed. */
@@ -85,11 +94,9 @@ export function put(value: string, forTicks = ms(200)): ClusterAction {
 
 /** Brief, so that the reader can crash several followers during one write. */
 const CRASH_TICKS = ms(50);
-export const crash = (node: number): ClusterAction => ({
-  do: 'crash',
-  node,
-  forTicks: CRASH_TICKS,
-});
+/** No unsynced data survives, so the drawing knows what a crashed server's disk holds. */
+export const crash = (node: number) =>
+  ({ do: 'crash', node, survive: 'nothing', forTicks: CRASH_TICKS }) as const;
 
 /** Longer than a write takes on the other disks, but shorter than an election timeout. */
 const SLOW_SYNC_TICKS = ms(60);
@@ -116,7 +123,7 @@ export function serverButtons(state: ClusterState, node: number): ActionButton<C
   if (machine === 'down')
     return [{ label: `Restart ${name}`, action: { do: 'restart', node, ...timing } }];
   return [
-    { label: `Crash ${name}`, action: { do: 'crash', node, ...timing }, kind: 'fault' },
+    { label: `Crash ${name}`, action: { ...crash(node), ...timing }, kind: 'fault' },
     diskSlowTicks > 0
       ? { label: 'Repair its disk', action: { do: 'disk', node, fault: 'well' } }
       : { label: 'Slow its disk', action: slowDisk(node), kind: 'fault' },
@@ -153,8 +160,8 @@ const PHRASES: Readonly<Record<string, string>> = {
   Crash: 'The server loses power',
   Timeout: 'An election timer expires',
   Count: 'The votes elect a leader',
-  Retry: 'The client sends its write again',
-  Commit: 'The leader commits the write',
+  Retry: 'The client searches for the leader',
+  Commit: 'A majority commits the write',
 };
 
 export function narrate(passage: ClusterPassage): StepDrafts {
@@ -167,40 +174,46 @@ function stepsOf(passage: ClusterPassage): StepDraft[] {
   const earlier = latestWrite(before)?.operation;
   const wasDone = earlier?.request === write?.operation.request && earlier?.outcome !== 'open';
   if (!write || wasDone || action.do === 'tell') return narrateCluster(passage);
+  // The starts of an election would displace the retry.
+  const omitted = ['client.return', 'candidate', 'rival', 'split'];
   const steps =
-    writeSteps(passage, write) ?? eventSteps(passage, ({ topic }) => topic !== 'client.return');
-  const result = resultOf(after, write, slowCopiesOf(passage, write));
-  return [...steps, { name: 'Result', code: resultCode(passage, write), ...result }];
+    writeSteps(passage, write) ?? eventSteps(passage, ({ topic }) => !omitted.includes(topic));
+  const { outcome, returnedAtTicks = after.nowTicks } = write.operation;
+  const waiting =
+    returnedAtTicks === after.nowTicks ? 'The client waits for a response' : undefined;
+  const isApplied = steps.at(-1)?.name === 'Commit' && outcome === 'ok';
+  const phrase = isApplied ? 'The leader applies it, and responds' : waiting;
+  const result =
+    retryResultOf(after, write) ?? resultOf(after, write, slowCopiesOf(passage, write));
+  return [...steps, { name: 'Result', phrase, code: resultCode(passage, write), ...result }];
 }
 
 /** Returns the servers with slow disks that the commit of the write had to count. */
-function slowCopiesOf(passage: ClusterPassage, { entry }: Write): number[] {
-  const commit = passage.find(
-    'raft.commit',
-    ({ event }) => event.index >= (entry?.index ?? Infinity),
-  );
+function slowCopiesOf(passage: ClusterPassage, { entries }: Write): number[] {
+  const index = entries[0]?.index ?? Infinity;
+  const commit = passage.find('raft.commit', ({ event }) => event.index >= index);
   const state = commit && passage.stateAfter(commit);
   const confirmed = (state && latestWrite(state)?.confirmed) ?? [];
   return confirmed.filter((id) => (state?.nodes[id - 1]?.diskSlowTicks ?? 0) > 0);
 }
 
-function resultCode(passage: ClusterPassage, { operation, entry }: Write): StepDraft['code'] {
+function resultCode(passage: ClusterPassage, write: Write): StepDraft['code'] {
+  const { operation, entries } = write;
   if (operation.outcome !== 'open') return outcomeCode(passage, operation);
   const { nodes } = passage.after;
-  const copies = nodes.filter((node) => copyOn(node, entry) === 'durable').length;
+  const copies = nodes.filter((node) => copyOn(node, write) === 'durable').length;
   const leader = leadersOf(passage.after)[0]?.id;
   const counted = passage.find(
     'raft.persisted',
-    ({ node, event }) => node === leader && event.lastIndex === entry?.index,
+    ({ node, event }) => node === leader && event.lastIndex === entries.at(-1)?.index,
   );
   return counted && copies < majority(nodes.length) ? 'minority' : 'summary';
 }
 
 /** Follows a write from the client to its commit, if it went straight to the leader. */
-function writeSteps(
-  passage: ClusterPassage,
-  { text, entry, operation }: Write,
-): StepDraft[] | undefined {
+function writeSteps(passage: ClusterPassage, write: Write): StepDraft[] | undefined {
+  const { text, operation } = write;
+  const [entry] = write.entries;
   const appended = passage.find('raft.append', ({ event }) => event.firstIndex === entry?.index);
   const isOnly = passage.all('client.invoke').length === 1 && operation.attempts.length === 1;
   if (passage.action.do !== 'put' || !appended || !isOnly) return undefined;
@@ -223,7 +236,7 @@ function writeSteps(
   // The code is shown on a follower that the drawing shows as still waiting for its disk, if any.
   const drawn = quorum ? passage.stateAfter(quorum).nodes : nodes;
   const waiting = drawn.find(
-    (node) => node.id !== appended.node && copyOn(node, entry) === 'volatile',
+    (node) => node.id !== appended.node && copyOn(node, write) === 'volatile',
   );
   const copied = copies.find(({ node }) => node === waiting?.id) ?? copies[0];
   const steps: StepDraft[] = [
@@ -263,10 +276,22 @@ function writeSteps(
   ];
 }
 
+/** Tells how a write was acknowledged, if its client had to find the winner of a later election. */
+function retryResultOf(state: ClusterState, { operation, entries }: Write): StepDraft | undefined {
+  const { outcome, attempts } = operation;
+  const won = state.terms.findLast(({ leader }) => leader === attempts.at(-1)?.to);
+  if (outcome !== 'ok' || attempts.length === 1 || !won || won.term === 1) return undefined;
+  const detail = entries.some(({ duplicate }) => duplicate)
+    ? '. It already had the write, and applies it only once'
+    : ' now that a majority has it';
+  const caption = `The client had to retry. ${letterOf(won.leader)} won the election for term ${won.term}, and acknowledges the write${detail}.`;
+  return { caption, focus: partsOf([FIRST_CLIENT, won.leader]) };
+}
+
 function resultOf(state: ClusterState, write: Write, slow: readonly number[]): StepDraft {
-  const { text, operation, entry } = write;
+  const { text, operation } = write;
   const needed = majority(state.nodes.length);
-  const stored = state.nodes.filter((node) => copyOn(node, entry) === 'durable');
+  const stored = state.nodes.filter((node) => copyOn(node, write) === 'durable');
   const missing = state.nodes.filter((node) => !stored.includes(node));
   const focus = partsOf([FIRST_CLIENT]);
   const code = { code: text };

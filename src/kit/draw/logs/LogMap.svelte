@@ -430,5 +430,13 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
   .server :global(:is(.panel > span, .tag svg)) {
     display: none;
   }
+
+  /* A tag wraps, so that it leaves the server's name visible. */
+  .server :global(.machine .tag) {
+    max-width: 60%;
+    padding: 0 2px;
+    line-height: 0.95;
+    white-space: normal;
+  }
 }
 </style>

@@ -13,6 +13,8 @@ import {
 } from '../../../../src/chapters/distribution/replication/scenario.ts';
 import {
   buttonsOf,
+  copyOn,
+  latestWrite,
   put,
   serverButtons,
 } from '../../../../src/chapters/distribution/replication/story.ts';
@@ -185,6 +187,40 @@ describe('the menu of a server', () => {
   });
 
   test.for([[3], [1, 3], [3, 3]])('the client finds the new leader after a crash: %j', (nodes) => {
-    expect(putAfter(...nodes)).toContain('gets its acknowledgment');
+    expect(putAfter(...nodes)).toMatch(/had to retry.*acknowledges the write/);
+  });
+});
+
+describe('a crash during a write', () => {
+  const ready = replication.script.slice(0, replication.setupCount);
+  const eventsOf = (actions: readonly ClusterAction[]) => resultOfRun(replication, actions).entries;
+  const write = eventsOf(replication.script).slice(eventsOf(ready).length);
+  /** An action ends only between two steps of the simulator, so these are all of its moments. */
+  const moments = [...write.keys()]
+    .filter((at) => write[at]!.timeTicks !== write[at + 1]?.timeTicks)
+    .map((at) => at + 1)
+    .slice(0, -1);
+
+  test.for([1, 2, 3, 4, 5])('of server %i is drawn and told as it happens', (node) => {
+    for (const events of moments) {
+      const given = [...ready, { ...put('1'), events }];
+      const { action } = serverButtons(resultOfRun(replication, given).state, node)[0]!;
+      const { state } = resultOfRun(replication, [...given, action]);
+      const restart: ClusterAction = { do: 'restart', node, until: 'started', forTicks: 200_000 };
+      const { log } = resultOfRun(replication, [...given, action, restart]).state.nodes[node - 1]!;
+      expect(copyOn(state.nodes[node - 1]!, latestWrite(state)), `after ${events} events`).toBe(
+        log.entries.some(({ kind }) => kind === 'command') ? 'durable' : 'none',
+      );
+
+      const { outcome, attempts } = state.operations[0]!;
+      const sentences = sentencesOf(replication, given.at(-1)!, action);
+      const result = sentences.at(-1)!;
+      expect(outcome).toBe('ok');
+      expect(/had to retry.*election/.test(result)).toBe(attempts.length > 1);
+      expect(/becomes leader/.test(sentences.join())).toBe(attempts.length > 1);
+      expect(/sends its request/.test(sentences.join())).toBe(attempts.length > 1);
+      expect(result.includes('only once')).toBe(state.commands.some((one) => one.duplicate));
+      if (node > 2) expect(result).not.toContain('slow disk');
+    }
   });
 });
