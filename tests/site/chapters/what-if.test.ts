@@ -123,6 +123,18 @@ test('distribution/replication: other seeds have the same outcomes', {
       expectOnlyThreeCopiesToWork(await replication.replicate(copies, seed));
 });
 
+test('distribution/replication: without the term check, Figure 8 overwrites a committed entry', () => {
+  const holders = (servers: readonly { id: number; hasWrite: boolean }[]) =>
+    servers.flatMap(({ id, hasWrite }) => (hasWrite ? id : []));
+  expect(replication.OLD_TERM_RUNS.map(({ checksTerm }) => checksTerm)).toEqual([false, true]);
+  for (const { checksTerm, isCommitted, before, after } of replication.OLD_TERM_RUNS) {
+    expect(isCommitted).toBe(!checksTerm);
+    expect(holders(before)).toEqual([1, 2, 3]);
+    expect(holders(after)).toEqual([1]);
+    expect(after.find(({ isLeader }) => isLeader)?.id).toBe(5);
+  }
+});
+
 test('distribution/commit: money is missing between the requests, and a crash loses it', () => {
   expect(commit.RUNS.map(({ between }) => between.total)).toEqual([170, 170]);
   expect(commit.RUNS.map(({ after }) => after.total)).toEqual([170, 200]);

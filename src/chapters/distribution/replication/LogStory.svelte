@@ -2,7 +2,9 @@
 // Figures: the repair of conflicting logs, the election restriction, and Figure 8 of the Raft paper.
 import LogMap from '../../../kit/draw/logs/LogMap.svelte';
 import { storyButtons } from '../../../kit/draw/raft/story-buttons.ts';
+import Tally from '../../../kit/draw/raft/Tally.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
+import { holdersOf, isOldCommitted } from './logs.ts';
 import {
   A_CRASHES,
   A_STAYS,
@@ -41,8 +43,7 @@ const STORIES = {
     scenario: figureEight,
     question: 'Is an entry safe once a majority has it?',
     moves: [
-      { label: 'Crash A and elect E', actions: ON_A_MAJORITY.slice(0, -1) },
-      { label: 'Restart and elect A', actions: ON_A_MAJORITY },
+      { label: 'Crash and restart A', actions: ON_A_MAJORITY },
       { label: 'Crash A again', actions: [...ON_A_MAJORITY, A_CRASHES] },
       { label: 'Keep A running', actions: [...ON_A_MAJORITY, A_STAYS] },
     ],
@@ -58,7 +59,19 @@ const { scenario, question, moves } = $derived(STORIES[story]);
   {question}
   storyPresses={moves.length}
   stageHeight="20.5rem"
-  actions={(player) => storyButtons(player, moves)}
+  actions={(player) =>
+    player.run.spans.some(({ first, end }) => first < player.cursor && player.cursor < end)
+      ? [{ label: 'Continue', action: () => player.play() }]
+      : storyButtons(player, moves)}
 >
-  {#snippet stage(player)}<LogMap {player} hasApplied={false} />{/snippet}
+  {#snippet stage(player)}
+    {#snippet copies()}
+      <Tally
+        label="x=old is {isOldCommitted(player.state) ? 'committed' : 'not committed'}"
+        counted={holdersOf(player.state)}
+        needed={3}
+      />
+    {/snippet}
+    <LogMap {player} columnCount={3} head={story === 'figure 8' ? copies : undefined} />
+  {/snippet}
 </Figure>

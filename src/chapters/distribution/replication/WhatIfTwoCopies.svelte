@@ -1,12 +1,11 @@
 <script lang="ts">
 // The servers that hold a write when it is acknowledged, and after a failover.
 
-import Server from '../../../kit/draw/Server.svelte';
-import ServerRow from '../../../kit/draw/ServerRow.svelte';
 import { plural } from '../../../kit/ui/format.ts';
 import { serverName } from '../../../kit/what-if/cluster.ts';
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
+import Moment from './Moment.svelte';
 import { RUNS } from './what-if.ts';
 
 function describe({ copies, after, acceptsWrites }: (typeof RUNS)[number]): Position {
@@ -25,22 +24,6 @@ function describe({ copies, after, acceptsWrites }: (typeof RUNS)[number]): Posi
 }
 </script>
 
-{#snippet moment(label: string, servers: (typeof RUNS)[number]['after'])}
-  <div>
-    <p>{label}</p>
-    <ServerRow {label}>
-      {#each servers as { id, hasWrite, ...status } (id)}
-        <Server node={0} name={serverName(id)} isCompact {...status}>
-          {#if hasWrite}<p class="shape" data-concept={status.isDown ? 'aborted' : 'committed'}>
-              sale
-            </p>
-          {:else if status.isLeader}<b class="ui-bad">no sale</b>{/if}
-        </Server>
-      {/each}
-    </ServerRow>
-  </div>
-{/snippet}
-
 <WhatIf
   question="What if a write needed only two copies?"
   control="Copies needed"
@@ -51,9 +34,13 @@ function describe({ copies, after, acceptsWrites }: (typeof RUNS)[number]): Posi
   {describe}
 >
   {#snippet drawing({ before, after })}
-    <div class="ui-stack" style:--tone="var(--ink-soft)">
-      {@render moment('1. V acknowledges a sale.', before)}
-      {@render moment('2. V and W crash, and the others elect a leader.', after)}
+    <div class="ui-stack">
+      <Moment label="1. V acknowledges a sale." servers={before} write="sale" />
+      <Moment
+        label="2. V and W crash, and the others elect a leader."
+        servers={after}
+        write="sale"
+      />
     </div>
   {/snippet}
 </WhatIf>

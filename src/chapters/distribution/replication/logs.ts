@@ -1,5 +1,5 @@
-// The stages and the narration of the two figures about conflicting logs: a repair, and Figure 8 of
-// the Raft paper. Both follow x=old, the term 1 entry at index 2.
+// The stages and the narration of the figures about conflicting logs. The repair and Figure 8 of the
+// Raft paper both follow x=old, the term 1 entry at index 2.
 //
 // A stage never sets state directly. It cuts links, drops messages, crashes servers, and advances a
 // clock so that a chosen server times out first.
@@ -11,7 +11,7 @@ import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
 import { entryParts } from '../../../kit/worlds/raft/entries.ts';
-import { keyEventOf } from '../../../kit/worlds/raft/key-events.ts';
+import { narrateLogMap } from '../../../kit/worlds/raft/log-story.ts';
 import { type ClusterPassage, narrateCluster } from '../../../kit/worlds/raft/narrate.ts';
 import { partsOf } from '../../../kit/worlds/raft/situation.ts';
 import type { ClusterWorld } from '../../../kit/worlds/raft/world.ts';
@@ -27,6 +27,7 @@ const CLOCK_JUMP_TICKS = ms(300);
 const CAMPAIGN_TICKS = ms(50);
 const TRIES_MAX = 4;
 const WAIT_TICKS = ms(1000);
+const STEP_MS = 2400;
 
 export const STAGES = {
   '(a) A leads': (world) => {
@@ -44,33 +45,29 @@ export const STAGES = {
     world.call(FIRST_CLIENT, 'put', 'x', 'old');
     until(world, () => last(world, B) === 2);
   },
-  '(b) E leads': (world) => {
+  '(b, c) E leads, and then A': (world) => {
     world.act({ do: 'crash', node: A });
-    world.act({ do: 'partition', groups: [[A], [B], [C, D, E]] });
+    world.act({ do: 'heal' });
     hurry(world, E);
-    world.act({ do: 'partition', groups: ALL.map((node) => [node]) });
+    until(world, () => isSynced(world, E));
+    world.act({ do: 'crash', node: E });
     dropAll(world);
-    until(world, () => world.simulator.node(E).disk.syncsPending === 0);
-    world.act({ do: 'crash', node: E, survive: 'everything' });
-  },
-  '(c) A is back': (world) => {
-    world.act({ do: 'restart', node: A });
-    world.act({ do: 'partition', groups: [[A, B, C], [D], [E]] });
-    hurry(world, A);
-    world.act({ do: 'partition', groups: [[A, C], [B], [D], [E]] });
-    until(world, () => last(world, C) === 2);
-    until(world, () => world.simulator.node(C).disk.syncsPending === 0);
+    world.act({ do: 'partition', groups: [[A, B, C, E], [D]] });
+    comeBack(world, A);
+    // The stage ends when A has counted C's copy, and has just sent its no-op to C.
+    until(world, () => last(world, C) === 2 && isSynced(world, C));
+    const { simulator } = world;
+    const { message } = simulator.inFlight().findLast(({ from }) => from === C) ?? {};
+    until(world, () => simulator.inFlight().every((one) => one.message !== message));
   },
   '(d) A is gone again': (world) => {
-    world.act({ do: 'crash', node: A, survive: 'everything' });
+    world.act({ do: 'crash', node: A });
     dropAll(world);
-    world.act({ do: 'restart', node: E });
-    world.act({ do: 'partition', groups: [[A], [B, C, D, E]] });
-    hurry(world, E);
-    until(world, () => [B, C, D].every((node) => last(world, node) === 3));
+    world.act({ do: 'heal' });
+    comeBack(world, E);
+    until(world, () => [B, C, D].every((node) => committed(world, node) === 3));
   },
   '(e) A stays': (world) => {
-    world.act({ do: 'heal' });
     until(world, () => [A, B, C].every((node) => committed(world, node) >= 3));
   },
   'C leads': (world) => {
@@ -92,54 +89,103 @@ export const STAGES = {
 
 export function narrateLogs(passage: ClusterPassage): StepDrafts {
   if (passage.action.do !== 'stage' && passage.action.do !== 'heal') return narrateCluster(passage);
-  return [...keySteps(passage, (entry) => logStep(entry, passage)), fateOfOld(passage)];
+  const steps = [...keySteps(passage, (entry) => logStep(entry, passage)), fateOfOld(passage)];
+  return steps.map((step) => ({ name: 'Result', motionMs: STEP_MS, ...step }));
 }
 
-function logStep(entry: Recorded<WorldEvent>, passage: ClusterPassage) {
+function logStep(entry: Recorded<WorldEvent>, passage: ClusterPassage): StepDraft | undefined {
   const { event, node } = entry;
   const name = letterOf(node);
   const repair = passage.find('raft.truncate');
-  if (event.type === 'node.crash') return { caption: `${name} crashes.`, focus: partsOf([node]) };
-  if (event.type === 'raft.append') {
-    const state = passage.stateAfter(entry);
-    if (state.nodes[node - 1]?.role !== 'leader') return undefined;
-    const caption =
-      event.kinds[0] === 'noop'
-        ? `${name} is elected ${electionOf(state, node)}, and appends a no-op.`
-        : `A client sends a write to ${name}, which appends it at index ${event.firstIndex}.`;
-    return { caption, focus: entryParts([node], event.firstIndex) };
-  }
+  const focus = entryParts([node], 2);
+  if (event.type === 'net.drop' && event.to === D && event.from === E && !repair)
+    return {
+      name: 'Crash',
+      phrase: 'E crashes before its no-op arrives',
+      caption: sentence`E crashes before any follower gets its no-op, which has the same index as ${OLD}.`,
+      focus: entryParts([E], 2),
+    };
+  if (event.type === 'raft.append' && leaderIn(passage.stateAfter(entry)) === node)
+    return event.kinds[0] === 'noop'
+      ? electionStep(entry, passage, event.firstIndex)
+      : {
+          name: 'Write',
+          phrase: `A client writes to ${name}`,
+          caption: `A client sends a write to ${name}, which appends it at index ${event.firstIndex}.`,
+          from: passage.find('client.invoke'),
+          focus: entryParts([node], event.firstIndex),
+        };
+  if (event.type === 'raft.append' && node === C && event.terms[0] === 1)
+    return {
+      name: 'Copy',
+      phrase: 'A replicates its log to B and C',
+      caption: sentence`B accepts A’s no-op. C rejects it, because it lacks the entry before it, so A sends ${OLD} to C.`,
+      motionMs: 1.6 * STEP_MS,
+      focus,
+    };
   if (event.type === 'raft.reject' && node === repair?.node)
     return {
+      name: 'Check',
+      phrase: 'Each follower checks the preceding entry',
       caption: `The leader’s request names the term ${event.previousTerm} entry at index ${event.previousIndex}. ${name} has no such entry, so it rejects the request.`,
       focus: [...partsOf([node]), ...entryParts([leaderIn(passage.after)], event.previousIndex)],
     };
-  if (event.type === 'raft.truncate' && entry === repair)
-    return {
-      caption: sentence`The leader sends the entries after index ${event.lastIndex}, where the logs agree. They conflict with ${OLD}, so ${name} discards it.`,
-      focus: entryParts([node], event.lastIndex + 1),
-    };
-  // Of the changes to the network, only the first partition and its end matter to the story.
-  if (event.type !== 'net.links') return undefined;
-  const wasWhole = passage.stateBefore(entry).network.severed.length === 0;
-  const change = wasWhole || event.severed.length === 0 ? keyEventOf(entry, passage) : undefined;
-  return change && { caption: change.caption, weight: -1 };
+  if (!repair || entry !== passage.find('raft.append', ({ index }) => index > repair.index))
+    return undefined;
+  return {
+    name: 'Resend',
+    phrase: 'The leader sends its own entry 2',
+    caption: sentence`The leader sends the entries after index ${repair.event.lastIndex}, where the logs agree. They conflict with ${OLD}, so ${name} discards it.`,
+    focus: [...focus, `discarded-${node}`],
+  };
+}
+
+/** Tells an election, which ends when its winner appends a no-op at this index. */
+function electionStep(at: Recorded<WorldEvent>, passage: ClusterPassage, index: number): StepDraft {
+  const name = letterOf(at.node);
+  const crashed = passage.find('node.crash')?.node;
+  const hasRestarted = passage.find('node.start', ({ node }) => node === at.node);
+  const start = hasRestarted
+    ? `${name} restarts, and`
+    : crashed
+      ? `${letterOf(crashed)} crashes, and ${name}`
+      : name;
+  const { term, votes = [] } = passage.stateAfter(at).terms.at(-1) ?? {};
+  const voters = votes.flatMap(([from, to]) => (to === at.node && from !== to ? [from] : []));
+  return {
+    name: 'Vote',
+    phrase: `${start} asks for votes`,
+    caption: `${start} is elected in term ${term} with votes from ${lettersText(voters.toSorted())}. It appends a no-op.`,
+    from: passage.find(
+      'raft.role',
+      ({ event }) => event.role === 'candidate' && event.term === term,
+    ),
+    focus: entryParts([at.node], index),
+  };
+}
+
+/** Adds phrases to the lab's narration of an election. Playback shows only the ballot and its result. */
+export function narrateOldLog(passage: ClusterPassage): StepDrafts {
+  const result = leaderIn(passage.after) ? 'The leader sends its entries' : 'E counts its votes';
+  return narrateLogMap(passage).map((step) => ({
+    ...step,
+    phrase: step.name === 'Result' ? result : 'Each voter compares the last entries',
+    motionMs: STEP_MS,
+    isDetail: !['Vote', 'Count'].includes(step.name ?? '') || step.isDetail,
+  }));
 }
 
 function leaderIn(state: ClusterState): number {
   return leadersOf(state)[0]?.id ?? 0;
 }
 
-/** Describes the last election that a server won: `in term 2 with votes from C and D`. */
-function electionOf({ terms }: ClusterState, node: number): string {
-  const { term, votes = [] } = terms.findLast(({ leader }) => leader === node) ?? {};
-  const voters = votes.flatMap(([from, to]) => (to === node && from !== node ? [from] : []));
-  return `in term ${term} with votes from ${lettersText(voters.toSorted())}`;
-}
-
 /** Returns the servers whose entry at index 2 is from this term. */
 export function holdersOf({ nodes }: ClusterState, term = 1): number[] {
   return nodes.filter(({ log }) => entryAt(log, 2)?.term === term).map(({ id }) => id);
+}
+
+export function isOldCommitted({ nodes }: ClusterState): boolean {
+  return nodes.some(({ log }) => log.commitIndex >= 2 && entryAt(log, 2)?.term === 1);
 }
 
 function fateOfOld(passage: ClusterPassage): StepDraft {
@@ -156,37 +202,49 @@ function fateOfOld(passage: ClusterPassage): StepDraft {
     const verb = passage.find('raft.reject') ? 'retried with' : 'sent';
     const caption =
       holdersOf(before).length >= majority(ALL.length)
-        ? sentence`${leader} won because its log ended in a later term. ${replaced} ${OLD}, which was on a majority but never committed.`
+        ? sentence`${replaced} ${OLD}, although a majority had it. That is safe only because A never committed it.`
         : sentence`${leader} ${verb} its entries after index ${String(agreed)}, where the logs agree. ${replaced} ${OLD}, which was never committed.`;
-    return { caption, focus: entryParts(losers, 2) };
+    return {
+      phrase: sentence`${leader}’s log replaces ${OLD}`,
+      caption,
+      motionMs: 1.6 * STEP_MS,
+      focus: entryParts(losers, 2),
+    };
   }
-  if (after.nodes.some(({ log }) => log.commitIndex >= 2 && entryAt(log, 2)?.term === 1)) {
+  if (isOldCommitted(after)) {
     const caption = sentence`The leader’s own no-op is on a majority, which commits it and every entry before it, including ${OLD}.`;
-    return { caption, focus };
+    return { phrase: 'A’s no-op reaches a majority', caption, motionMs: 2 * STEP_MS, focus };
   }
   if (holders.length >= majority(ALL.length)) {
-    const caption = sentence`${OLD} is now on ${names}, a majority, but isn’t committed. ${leader}’s new no-op hasn’t reached any follower.`;
-    return { caption, focus };
-  }
-  if (rivals.length === 1 && rivals[0] === E) {
-    const caption = sentence`E was elected ${electionOf(after, E)}, and then crashed. Only E has its no-op, which conflicts with ${OLD}.`;
-    return { caption, focus: entryParts([...holders, E], 2) };
+    const caption = sentence`A knows that ${OLD} is on ${names}, a majority. But the entry is from an earlier term, so A doesn’t commit it.`;
+    return { phrase: 'C confirms the third copy', caption, focus: ['tally', ...focus] };
   }
   const caption =
     rivals.length > 0
       ? sentence`The logs conflict at index 2: ${OLD} from term 1 is on ${names}, and a no-op from term 2 is on ${lettersText(rivals)}.`
       : sentence`${OLD} reaches only ${names}. That is not a majority, so the client gets no acknowledgment.`;
-  return { caption, focus: entryParts([...holders, ...rivals], 2) };
+  const phrase = `${leader} replicates within its partition`;
+  return { phrase, caption, focus: entryParts([...holders, ...rivals], 2) };
 }
 
-/** Advances a server's clock until it becomes leader. Its first term may already be taken. */
+/** Advances a server's clock until it becomes leader. */
 function hurry(world: ClusterWorld, node: number): void {
-  until(world, () => world.logOf(node) !== undefined);
   const leads = () => world.leaders()[0] === node;
   for (let tries = 0; tries < TRIES_MAX && !leads(); tries++) {
     world.act({ do: 'clock', node, jumpTicks: CLOCK_JUMP_TICKS });
     world.run(CAMPAIGN_TICKS, leads);
   }
+}
+
+/** Restarts and elects a server. Its first term is already taken, so those requests are dropped. */
+function comeBack(world: ClusterWorld, node: number): void {
+  world.act({ do: 'restart', node });
+  until(world, () => world.logOf(node) !== undefined);
+  world.act({ do: 'clock', node, jumpTicks: CLOCK_JUMP_TICKS });
+  until(world, () => world.simulator.inFlight().length > 0);
+  dropAll(world);
+  world.run(CAMPAIGN_TICKS);
+  hurry(world, node);
 }
 
 function until(world: ClusterWorld, done: () => boolean): void {
@@ -195,6 +253,10 @@ function until(world: ClusterWorld, done: () => boolean): void {
 
 function last(world: ClusterWorld, node: number): number {
   return world.logOf(node)?.lastIndex ?? 0;
+}
+
+function isSynced(world: ClusterWorld, node: number): boolean {
+  return world.simulator.node(node).disk.syncsPending === 0;
 }
 
 function committed(world: ClusterWorld, node: number): number {

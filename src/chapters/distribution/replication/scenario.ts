@@ -1,8 +1,7 @@
 // Scenarios for the log replication figures, in which followers converge on the leader's log.
 
-import { unnamed } from '../../../kit/play/steps.ts';
+import { BEHAVIOR_VERSION } from '../../../kit/engine.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import { narrateLogMap } from '../../../kit/worlds/raft/log-story.ts';
 import {
   CHOSEN_CANDIDATES,
   crash,
@@ -12,7 +11,7 @@ import {
 } from '../../../kit/worlds/raft/moves.ts';
 import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
-import { narrateLogs, STAGES } from './logs.ts';
+import { narrateLogs, narrateOldLog, STAGES } from './logs.ts';
 import { narrate, put, slowDisk } from './story.ts';
 
 /** A write that is acknowledged while two slow disks are still storing it. */
@@ -43,7 +42,7 @@ export const STAGED = {
 /** Makes A the leader, and lets it commit its no-op. */
 const A_LEADS: ClusterAction = { do: 'clock', node: 1, jumpTicks: ms(300), forTicks: ms(100) };
 const WRITE_OLD = [A_LEADS, stage('(a) A leads', 15)];
-const logs = {
+export const LOGS = {
   ...STAGED,
   clientTimeoutTicks: ms(20),
   clientGiveUpTicks: ms(150),
@@ -58,7 +57,7 @@ export const FAILOVER = stage('D leads', 150);
 export const logRepair = clusterScenario({
   id: 'log-repair',
   setupCount: 1,
-  ...logs,
+  ...LOGS,
   script: [A_LEADS],
   prompt:
     'Each row is one server’s log. All five hold the no-op that A appended when it was elected.',
@@ -79,22 +78,22 @@ export const oldLog = clusterScenario({
   raft: CHOSEN_CANDIDATES,
   script: TWO_BEHIND,
   setupCount: TWO_BEHIND.length,
-  narrate: (passage) => unnamed(narrateLogMap(passage)),
+  narrate: narrateOldLog,
   buttons: ['run'],
   prompt: 'A has committed x = 1 with B and C, and then crashed. D and E never received the entry.',
 });
 
 /** Figure 8 of the Raft paper up to stage (c), and its two endings. */
-export const ON_A_MAJORITY = [...WRITE_OLD, stage('(b) E leads'), stage('(c) A is back')];
-export const A_CRASHES = stage('(d) A is gone again', 50);
-export const A_STAYS = stage('(e) A stays', 40);
+export const ON_A_MAJORITY = [...WRITE_OLD, stage('(b, c) E leads, and then A')];
+export const A_CRASHES = stage('(d) A is gone again');
+export const A_STAYS = stage('(e) A stays');
 
-export const figureEight = clusterScenario({
-  id: 'figure-eight',
-  ...logs,
-  script: WRITE_OLD,
-  setupCount: 1,
-});
+const prompt =
+  'A, the leader of term 1, has copied x=old only to B. Crash and restart A, so that the entry reaches a majority in a later term.';
+export const figureEight = {
+  ...clusterScenario({ id: 'figure-eight', ...LOGS, script: WRITE_OLD, setupCount: 2, prompt }),
+  version: BEHAVIOR_VERSION + 1,
+};
 
 /** Both exercises start with an elected leader and no writes. */
 const quiet = { seed: 3, script: [{ do: 'run', ticks: ms(330) }] } as const;

@@ -7,7 +7,7 @@ import { randomFault } from '../../../kit/worlds/raft/random-faults.ts';
 import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { CALL_TICKS_MAX } from '../../../kit/worlds/raft/stall.ts';
 import { ms } from '../../../kit/worlds/time.ts';
-import { replication, STAGED, stage } from './scenario.ts';
+import { A_CRASHES, ON_A_MAJORITY, replication, STAGED } from './scenario.ts';
 import { slowDisk } from './story.ts';
 
 /** The servers of Figure 8, with a client that waits as long as that of the opening figure. */
@@ -37,15 +37,11 @@ function writeToMinority(...minority: number[]): ClusterAction[] {
   return [START, { do: 'partition', groups: [minority, others] }, put(1, ms(200)), FAILOVER, GET];
 }
 
-/** Figure 8, in which A learns before (d) that B and C have entry 2, but only B gets entry 3. */
+/** Figure 8, in which A runs long enough to tell B its commit index, but C gets nothing more. */
 const OLD_MAJORITY: ClusterAction[] = [
-  stage('(a) A leads'),
-  stage('(b) E leads'),
-  stage('(c) A is back'),
-  { do: 'heal' },
-  { do: 'sever', from: 1, to: 3 },
-  { do: 'sever', from: 1, to: 4, forTicks: ms(100) },
-  stage('(d) A is gone again'),
+  ...ON_A_MAJORITY.slice(1),
+  { do: 'sever', from: 1, to: 3, forTicks: ms(20) },
+  A_CRASHES,
 ];
 
 const FIRST_TRIED: readonly { scenario?: string; seed?: number; actions: ClusterAction[] }[] = [

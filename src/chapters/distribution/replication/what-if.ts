@@ -1,14 +1,17 @@
-// Crashes two servers after a write, in an engine that is edited to commit with `copies` copies.
-// Elections still need three votes. This is the worst case: the write reaches no more servers than
-// it must, and the servers that crash are the first two to receive it.
+// Runs engines whose commit rule is edited: to need another number of copies, and to ignore terms.
 
-import { FIRST_CLIENT } from '../../../kit/engine.ts';
+import { importEdited } from '../../../kit/edited.ts';
+import { type clusterWorld, FIRST_CLIENT } from '../../../kit/engine.ts';
+import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { editedCluster, SERVERS } from '../../../kit/what-if/cluster.ts';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { crash, ELECT_A } from '../../../kit/worlds/raft/moves.ts';
+import { ClusterWorld } from '../../../kit/worlds/raft/world.ts';
 import { ms } from '../../../kit/worlds/time.ts';
+import { isOldCommitted } from './logs.ts';
+import { A_CRASHES, figureEight, LOGS, ON_A_MAJORITY } from './scenario.ts';
 
 const put = (key: string) =>
   ({
@@ -28,6 +31,10 @@ const serversIn = ({ nodes }: ClusterState) =>
     hasWrite: log.entries.some(({ kind, persisted }) => kind === 'command' && persisted),
   }));
 
+/**
+ * Crashes two servers after a write. Elections still need three votes. This is the worst case: the
+ * write reaches no more servers than it must, and those that crash are the first two to receive it.
+ */
 export async function replicate(copies: number, seed = 1) {
   const run = await editedCluster({
     file: 'engine/raft/leader.ts',
@@ -51,4 +58,23 @@ export async function replicate(copies: number, seed = 1) {
 
 export const RUNS = await recorded('what-if/replication', () =>
   Promise.all([1, 2, 3, 4, 5].map((copies) => replicate(copies))),
+);
+
+/** Runs Figure 8 until E has replaced A. */
+export async function inherit(checksTerm: boolean) {
+  const find = 'if (core.log.termAt(index) !== core.term) return;';
+  const edit = { file: 'engine/raft/leader.ts', find, replace: checksTerm ? find : '' };
+  type Module = { clusterWorld: typeof clusterWorld };
+  const { clusterWorld: make } = await importEdited<Module>('engine/sim/cluster-world.ts', edit);
+  const scenario: typeof figureEight = {
+    ...figureEight,
+    create: (context) => new ClusterWorld(context, { ...LOGS, make }),
+  };
+  const before = resultOfRun(scenario, ON_A_MAJORITY).state;
+  const after = serversIn(resultOfRun(scenario, [...ON_A_MAJORITY, A_CRASHES]).state);
+  return { checksTerm, isCommitted: isOldCommitted(before), before: serversIn(before), after };
+}
+
+export const OLD_TERM_RUNS = await recorded('what-if/replication-old-term', () =>
+  Promise.all([false, true].map(inherit)),
 );

@@ -11,6 +11,7 @@ import { short } from '../../worlds/lsm/words.ts';
 import { faultText, isLearner, letterOf, nodeText } from '../../worlds/nodes.ts';
 import { type ClusterState, nodeOf } from '../../worlds/projections/cluster.ts';
 import type { OperationView } from '../../worlds/projections/cluster-clients.ts';
+import type { MessageView } from '../../worlds/projections/cluster-network.ts';
 import type { NodeView } from '../../worlds/projections/cluster-node.ts';
 import { type Contents, contentsOfRequest } from '../../worlds/raft/entries.ts';
 import type { Selection } from '../cluster-selection.ts';
@@ -27,7 +28,7 @@ import {
 } from './layout.ts';
 import ServerLog from './ServerLog.svelte';
 import Traffic from './Traffic.svelte';
-import { clientLink, HEAD_ROWS, isUnanswered } from './traffic.ts';
+import { clientLink, HEAD_ROWS, isUnanswered, parcelsOf } from './traffic.ts';
 
 interface Props {
   player: {
@@ -36,8 +37,10 @@ interface Props {
     readonly isStill: boolean;
     readonly isMoving: boolean;
   };
-  /** Set to false if only the logs matter, which leaves them more room. */
-  hasApplied?: boolean;
+  /** If only the logs matter, this many columns fill the width, and entries travel within them. */
+  columnCount?: number;
+  /** Replaces the client. */
+  head?: Snippet | undefined;
   /** A selected leader shows its next and match index for each follower. */
   selected?: Selection | undefined;
   /** If set, every server and message is a button. */
@@ -45,7 +48,7 @@ interface Props {
   /** Absolutely positioned content above the drawing. */
   children?: Snippet;
 }
-let { player, hasApplied = true, selected, onselect, children }: Props = $props();
+let { player, columnCount, head, selected, onselect, children }: Props = $props();
 
 /** All timers advance together in steps of about a pixel, so most frames redraw none. */
 const TIMER_STEP_TICKS = 2000;
@@ -58,7 +61,9 @@ const operation = $derived(now.operations.at(-1));
 const hasNoResponse = $derived(isUnanswered(now));
 const selectedNode = $derived(selected?.kind === 'node' ? nodeOf(now, selected.id) : undefined);
 const peers = $derived(selectedNode?.peers ?? []);
-const columns = $derived(columnsOf(now));
+const columns = $derived(columnsOf(now, columnCount));
+const parcels = $derived(parcelsOf(now).filter(({ message }) => isDrawn(message)));
+const inColumns = $derived(columnCount ? parcels.filter(({ entry }) => entry) : []);
 /** The last track has room for a discarded entry or a next index. */
 const tracks = $derived([
   ...columns.map(({ isWide }) => (isWide ? 'minmax(2.75rem, var(--card-width))' : '2.5rem')),
@@ -66,8 +71,15 @@ const tracks = $derived([
     ? '4.25rem'
     : `${peers.length > 0 ? 1.5 : 0.25}rem`,
 ]);
+const filling = $derived(`repeat(${columns.length}, minmax(2.75rem, 1fr)) 4.25rem`);
 
 const progressOn = (id: number) => peers.find(({ peer }) => peer === id);
+
+/** Large logs omit the messages that cannot change them. */
+function isDrawn({ to, kind }: MessageView): boolean {
+  if (kind === 'client') return !head;
+  return columnCount ? nodeOf(now, to)?.machine === 'up' : nodeOf(now, to) !== undefined;
+}
 
 function timerLeft({ timer }: NodeView): number | undefined {
   return timer && 1 - progressOf(timer.setAtTicks, timer.endsAtTicks, timerTicks);
@@ -95,9 +107,15 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
   {#if typeof contents === 'object'}<Card entry={contents} />{:else}{contents}{/if}
 {/snippet}
 
-<div class="log-map" style:--servers={nodes.length} style:--head-rows={HEAD_ROWS}>
+<div
+  class={['log-map', { large: columnCount }]}
+  style:--servers={nodes.length}
+  style:--head-rows={HEAD_ROWS}
+>
   <div class="parts" {@attach onselect && rovingStop}>
-    {#if now.clients.length > 0}
+    {#if head}
+      <div class="head">{@render head()}</div>
+    {:else if now.clients.length > 0}
       <p class="client" data-part={now.clients.map((id) => `node-${id}`).join(' ')}>
         <b>Client {operation && now.clients.length > 1 ? letterOf(operation.client) : ''}</b>
         {#if operation}
@@ -134,7 +152,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
             isLeader={role === 'leader'}
             isCandidate={role.endsWith('candidate')}
             isLearner={isLearner(node)}
-            timerLeft={timerLeft(node)}
+            timerLeft={columnCount ? undefined : timerLeft(node)}
             isSelected={node === selectedNode}
             isTabStop={at === 0}
             description={nodeText(node)}
@@ -149,7 +167,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (long logs scroll, by keys too) -->
     <div class="logs" role="group" aria-label="Logs" tabindex="0" onkeydowncapture={keepArrows}>
-      <div style:--columns={tracks.join(' ')}>
+      <div style:--columns={columnCount ? filling : tracks.join(' ')}>
         <p class="heading indexes" aria-hidden="true">
           {#each columns as { index } (index)}<span>{index}</span>{/each}
         </p>
@@ -157,6 +175,8 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
           <ServerLog
             {now}
             {node}
+            {nowTicks}
+            arriving={inColumns.filter(({ message }) => message.to === node.id)}
             firstIndex={columns[0]?.index ?? 1}
             newestIndex={columns.at(-1)?.index ?? 1}
             progress={progressOn(node.id)}
@@ -165,7 +185,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
         {/each}
       </div>
     </div>
-    {#if hasApplied && now.clients.length > 0}
+    {#if !columnCount && now.clients.length > 0}
       <div class="applied">
         <p class="heading">
           {selectedNode && peers.length > 0 ? `${letterOf(selectedNode.id)}’s view` : 'Applied'}
@@ -191,6 +211,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
     </div>
     <Traffic
       {now}
+      parcels={parcels.filter((one) => !inColumns.includes(one))}
       {nowTicks}
       {isStill}
       isMoving={player.isMoving}
@@ -250,6 +271,11 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
   font-weight: 400;
 }
 
+.head {
+  z-index: 1;
+  grid-area: 1 / 1 / 2 / -1;
+}
+
 .heading {
   height: 1rem;
   text-align: center;
@@ -260,6 +286,10 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
   position: absolute;
   inset: 0 auto auto 0;
   color: var(--s-committed);
+}
+
+.head ~ .key {
+  top: calc(var(--row) * var(--head-rows) - 1rem);
 }
 
 .key::before {

@@ -4,7 +4,7 @@
 import { untrack } from 'svelte';
 import { letterOf } from '../../worlds/nodes.ts';
 import type { ClusterState } from '../../worlds/projections/cluster.ts';
-import { type LogEntry, lastIndex } from '../../worlds/projections/cluster-log.ts';
+import { entryAt, type LogEntry, lastIndex } from '../../worlds/projections/cluster-log.ts';
 import type { NodeView, PeerView } from '../../worlds/projections/cluster-node.ts';
 import { contentsOf, entryParts, mainEntry } from '../../worlds/raft/entries.ts';
 import Card from '../lsm/Card.svelte';
@@ -15,10 +15,14 @@ import {
   type Stretch,
   stretchesOf,
 } from './layout.ts';
+import { type Parcel, partOf } from './traffic.ts';
 
 interface Props {
   now: ClusterState;
+  nowTicks: number;
   node: NodeView;
+  /** The entries that travel to this log within their columns. */
+  arriving: readonly Parcel[];
   /** The indexes of the first and the last column. */
   firstIndex: number;
   newestIndex: number;
@@ -26,7 +30,8 @@ interface Props {
   progress: PeerView | undefined;
   isAnimated: boolean;
 }
-let { now, node, firstIndex, newestIndex, progress, isAnimated }: Props = $props();
+let { now, nowTicks, node, arriving, firstIndex, newestIndex, progress, isAnimated }: Props =
+  $props();
 
 const SLIDE_MS = 250;
 /** A log that is this many entries behind can be scrolled out of view on a phone. */
@@ -52,9 +57,9 @@ function columns(first: number, last = first): string {
   return `${Math.max(first - firstIndex, 0) + 1} / ${Math.max(last - firstIndex, 0) + 2}`;
 }
 
-/** A new entry slides from its server to its index. */
+/** A new entry slides from its server to its index, unless it has traveled there. */
 function slideIn(cell: HTMLElement): void {
-  if (!untrack(() => isAnimated)) return;
+  if (!untrack(() => isAnimated && (node.role === 'leader' || !cell.closest('.large')))) return;
   const translate = [`${-cell.offsetLeft - cell.offsetWidth}px`, '0'];
   cell.animate({ translate, zIndex: [2, 2] }, { duration: SLIDE_MS, easing: 'ease-out' });
 }
@@ -95,11 +100,27 @@ function slideIn(cell: HTMLElement): void {
       class="cell"
       data-part={entryParts([id], entry.index)[0]}
       style:grid-column={columns(entry.index)}
+      style:--term={colorOfTerm(entry.term)}
       {@attach slideIn}
     >
       <span class="sr-only">Entry {entry.index}, term {entry.term}:</span>
       {@render card(entry, entry.persisted ? undefined : 'volatile')}
     </span>
+  {/each}
+  {#each arriving as parcel (parcel.message.id)}
+    {const { message, entry, lostAtTicks } = $derived(parcel)}
+    {const isInFlight = $derived(message.sentAtTicks < nowTicks && nowTicks < lostAtTicks)}
+    {#if entry && isInFlight && entryAt(log, entry.index)?.term !== entry.term}
+      <span
+        class="arriving"
+        aria-hidden="true"
+        style:grid-column={columns(entry.index)}
+        style:--term={colorOfTerm(entry.term)}
+        style:--rows={(message.from - id) * (1 - partOf(parcel, nowTicks, 0))}
+      >
+        {@render card(entry)}
+      </span>
+    {/if}
   {/each}
   {#if end > 0 && newestIndex - end >= LAG_MIN}
     <span class="end" style:grid-column={columns(end + 1, newestIndex)}>◂ log ends at {end}</span>
@@ -130,7 +151,7 @@ function slideIn(cell: HTMLElement): void {
   height: var(--row);
 }
 
-.down {
+.down:not(:global(.large) *) {
   filter: saturate(0.35);
 }
 
@@ -164,6 +185,7 @@ function slideIn(cell: HTMLElement): void {
 }
 
 .cell,
+.arriving,
 .snapshot,
 .missing {
   position: relative;
@@ -173,6 +195,32 @@ function slideIn(cell: HTMLElement): void {
 
 .log :global(.entry.entry) {
   width: 100%;
+}
+
+.arriving {
+  z-index: 2;
+  box-shadow: 0 2px 5px var(--ink-soft);
+  transform: translate(6%, calc(var(--rows) * var(--row))) rotate(-4deg) scale(0.85);
+}
+
+/* A large entry has the color of its term, and one line. */
+:global(.large) .log :global(:is(.entry, .word):not([data-concept='lost'])) {
+  display: flex;
+  align-items: center;
+  justify-content: center;
+  background: color-mix(in oklab, var(--term) 24%, var(--surface));
+  border-color: var(--term);
+  font-size: clamp(var(--text-min), 3.6cqw, 1rem);
+  color: var(--ink);
+}
+
+:global(.large) .log :global(.entry:not([data-concept='lost'])) {
+  border-width: 2px;
+  font-weight: 700;
+
+  & :global(b::after) {
+    content: '=';
+  }
 }
 
 .word {

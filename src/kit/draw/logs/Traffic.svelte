@@ -1,14 +1,15 @@
 <script lang="ts">
 // The links and messages of LogMap.svelte. A message that carries a write looks like its entry.
 import '../../styles/cluster.css';
-import { isClient, messageText } from '../../worlds/nodes.ts';
-import { type ClusterState, nodeOf } from '../../worlds/projections/cluster.ts';
+import { messageText } from '../../worlds/nodes.ts';
+import type { ClusterState } from '../../worlds/projections/cluster.ts';
 import Card from '../lsm/Card.svelte';
 import type { Link } from '../raft-view.ts';
-import { linksOf, parcelsOf, pathOf, spotOf } from './traffic.ts';
+import { linksOf, type Parcel, pathOf, spotOf } from './traffic.ts';
 
 interface Props {
   now: ClusterState;
+  parcels: readonly Parcel[];
   nowTicks: number;
   /** Draws each message at the middle of its link, for reduced motion. */
   isStill: boolean;
@@ -17,12 +18,9 @@ interface Props {
   selectedId: number | undefined;
   onselect: ((id: number) => void) | undefined;
 }
-let { now, nowTicks, isStill, isMoving, selectedId, onselect }: Props = $props();
+let { now, parcels, nowTicks, isStill, isMoving, selectedId, onselect }: Props = $props();
 
 const { length } = $derived(now.nodes);
-const parcels = $derived(
-  parcelsOf(now).filter(({ message: { to } }) => isClient(to) || nodeOf(now, to)),
-);
 
 const isCut = ([a, b]: Link): boolean =>
   now.network.severed.some((link) => link.includes(a) && link.includes(b));

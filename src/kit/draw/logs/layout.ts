@@ -30,8 +30,8 @@ export function colorOfTerm(term: number): string {
 }
 
 /** Returns the newest indexes of any log. A column is wide if it has a command. */
-export function columnsOf({ nodes }: ClusterState): { index: number; isWide: boolean }[] {
-  const last = Math.max(1, ...nodes.map(({ log }) => lastIndex(log)));
+export function columnsOf({ nodes }: ClusterState, countMin = 1) {
+  const last = Math.max(countMin, ...nodes.map(({ log }) => lastIndex(log)));
   const length = Math.min(last, COLUMNS_MAX);
   return Array.from({ length }, (_, at) => last - length + 1 + at).map((index) => ({
     index,

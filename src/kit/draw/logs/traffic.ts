@@ -8,6 +8,7 @@
 
 import { isClient } from '../../worlds/nodes.ts';
 import { type ClusterState, leadersOf, nodeOf } from '../../worlds/projections/cluster.ts';
+import type { LogEntry } from '../../worlds/projections/cluster-log.ts';
 import { appendOf, type MessageView } from '../../worlds/projections/cluster-network.ts';
 import {
   type Contents,
@@ -36,6 +37,7 @@ export interface Parcel {
   readonly message: MessageView;
   /** A message without contents is drawn as a dot. */
   readonly contents: Contents;
+  readonly entry?: LogEntry | undefined;
   /** The number of entries besides the one that is drawn. */
   readonly moreCount: number;
   readonly isRefusal: boolean;
@@ -69,13 +71,14 @@ function barrierOf({ from, to }: MessageView, rows: readonly Stretch[]): number 
 }
 
 /** Returns the fraction of its link that a message has covered. */
-function partOf({ message, lostAtTicks, barrier }: Parcel, nowTicks?: number): number {
+export function partOf(parcel: Parcel, nowTicks?: number, margin = MARGIN): number {
+  const { message, lostAtTicks, barrier } = parcel;
   const { sentAtTicks, arrivesAtTicks } = message;
   if (nowTicks === undefined) return barrier ?? 0.5;
   if (barrier)
     return barrier * progressOf(sentAtTicks, Math.min(arrivesAtTicks, lostAtTicks), nowTicks);
   const progress = progressOf(sentAtTicks, arrivesAtTicks, Math.min(nowTicks, lostAtTicks));
-  return MARGIN + (1 - 2 * MARGIN) * progress;
+  return margin + (1 - 2 * margin) * progress;
 }
 
 /** Returns the position of a message. Without a time, it is the barrier or the link's middle. */
@@ -105,7 +108,7 @@ function cargoOf(
   state: ClusterState,
   message: MessageView,
   isRefusal: boolean,
-): Pick<Parcel, 'contents' | 'moreCount'> {
+): Pick<Parcel, 'contents' | 'entry' | 'moreCount'> {
   const { name, note, from, request } = message;
   if (request) return { contents: contentsOfRequest(request), moreCount: 0 };
   if (isRefusal || name === 'reply') return { contents: isRefusal ? 'no' : 'OK', moreCount: 0 };
@@ -116,7 +119,7 @@ function cargoOf(
   const entry = mainEntry(
     entries.filter((one) => first <= one.index && one.index <= last && one.term <= term),
   );
-  return { contents: entry ? contentsOf(state, entry) : 'entry', moreCount: last - first };
+  return { contents: entry ? contentsOf(state, entry) : 'entry', entry, moreCount: last - first };
 }
 
 /** Returns the link of the latest request, unless its client is searching for the leader. */

@@ -5,7 +5,7 @@ import type { Recorded, WorldEvent } from '../../engine.ts';
 import type { WorldEventOf } from '../../events/description.ts';
 import { type Caption, type CaptionSource, captionOf } from '../../play/caption.ts';
 import { sentence } from '../../play/sentence.ts';
-import type { StepDraft, StepDrafts } from '../../play/steps.ts';
+import type { StepDraft } from '../../play/steps.ts';
 import { word } from '../lsm/words.ts';
 import { letterOf, lettersText } from '../nodes.ts';
 import { type ClusterState, nodeOf } from '../projections/cluster.ts';
@@ -28,7 +28,7 @@ const BASIC_ON =
 const BASIC_OFF =
   'A server now asks for pre-votes before it starts an election, and a leader steps down if it can’t reach a majority.';
 
-export function narrateLogMap(passage: ClusterPassage): StepDrafts {
+export function narrateLogMap(passage: ClusterPassage): StepDraft[] {
   const { action, entries } = passage;
   if (action.do === 'basic')
     return [{ caption: action.isOn ? BASIC_ON : BASIC_OFF, code: 'setting' }];

@@ -22,6 +22,7 @@ import { cutOffRows } from '../../../../src/kit/draw/logs/layout.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 import { contentsOf } from '../../../../src/kit/worlds/raft/entries.ts';
+import { confirmedBy } from '../../../../src/kit/worlds/raft/scene.ts';
 import { captionFor } from '../../../support/captions.ts';
 import { FRAME_MS, framesOf } from '../frames.ts';
 import { sentencesOf } from './cluster-sentences.ts';
@@ -42,12 +43,13 @@ const termsAfter = (stages: number) =>
 describe('the figures of the page on replication', () => {
   test('figure 8 of the paper, stage by stage', () => {
     expect(termsAfter(1)).toEqual(['1 1', '1 1', '1', '1', '1']);
-    expect(termsAfter(2)).toEqual(['1 1', '1 1', '1', '1', '1 2']);
-    expect(termsAfter(3)).toEqual(['1 1 3', '1 1', '1 1', '1', '1 2']);
-    expect(termsAfter(4)).toEqual(['1 1 3', '1 2 4', '1 2 4', '1 2 4', '1 2 4']);
+    expect(termsAfter(2)).toEqual(['1 1 3', '1 1 3', '1 1', '1', '1 2']);
+    expect(termsAfter(3)).toEqual(['1 1 3', '1 2 4', '1 2 4', '1 2 4', '1 2 4']);
   });
 
-  test('in (c) the entry is on a majority but is not committed', () => {
+  test('in (c) the entry is on a majority, as A knows, but is not committed', () => {
+    const [a] = resultOfRun(figureEight, ON_A_MAJORITY).state.nodes;
+    expect(confirmedBy(a!, 2)).toEqual([1, 2, 3]);
     for (const { commitIndex } of logsAfter(ON_A_MAJORITY)) expect(commitIndex).toBeLessThan(2);
   });
 
