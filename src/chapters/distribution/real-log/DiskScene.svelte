@@ -1,78 +1,123 @@
 <script lang="ts">
-// Draws the inside of server B: its state in memory and on disk, and the response that it holds
-// back until the two agree.
+// Draws the inside of server B: its records in memory and on disk, and the response that it holds
+// back until the two agree. A record travels for as long as its sync, or its recovery, takes.
+import { wordOf } from '../../../kit/draw/logs/layout.ts';
 import Medium from '../../../kit/draw/Medium.svelte';
 import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
 import { type Labeler, labeledView } from '../../../kit/draw/raft/view.ts';
-import type { RaftLayout } from '../../../kit/draw/raft-layout.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import { progressOf, type RaftLayout } from '../../../kit/draw/raft-layout.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { letterOf } from '../../../kit/worlds/nodes.ts';
-import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
-import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { SavedView } from '../../../kit/worlds/projections/cluster-node.ts';
 import { confirmsEntries, voteLabel } from '../../../kit/worlds/raft/scene.ts';
-import { A, B, C } from './scenario.ts';
+import { ms } from '../../../kit/worlds/time.ts';
+import { A, B, C, type realLog } from './scenario.ts';
 import { heldBy, isRecovering, voterIn } from './story.ts';
 
-let { state: now, nowTicks }: { state: ClusterState; nowTicks: number } = $props();
+let { player }: { player: PlayerOf<typeof realLog> } = $props();
 
 const LAYOUT: RaftLayout = {
-  spots: { [A]: [12, 14], [B]: [50, 76], [C]: [88, 14] },
-  ports: { [B]: [50, 56] },
-  sizes: { [B]: ['100%', '48%'] },
+  spots: { [A]: [12, 14], [B]: [50, 72], [C]: [88, 14] },
+  ports: { [B]: [50, 46] },
+  sizes: { [B]: ['100%', '56%'] },
+  clearance: 17,
   links: [
     [A, B],
     [A, C],
     [B, C],
   ],
 };
+const SYNC_TICKS_MAX = ms(5);
+/** The events after which B starts to write or to read its disk. */
+const CAUSES = ['raft.vote', 'raft.role', 'raft.append', 'node.start'];
 
 const labelOf: Labeler = (message, state) => {
-  if (message.from !== B && message.to !== B) return undefined;
-  if (message.name === 'append') return 'entry';
+  if (message.from !== B && message.to !== B) return voteLabel(message);
+  // The leader's first entry would cover B's vote, which is still on the same link.
+  if (message.name === 'append') return isVoting ? undefined : 'entry';
+  if (message.name === 'heartbeat') return message.name;
   return confirmsEntries(message, state) ? 'stored' : voteLabel(message);
 };
 
+const { state: now, nowTicks, between } = $derived(player);
 const voter = $derived(voterIn(now));
 const held = $derived(heldBy(voter));
+const isVoting = $derived(
+  now.network.messages.some((one) => one.name === 'vote-reply' && one.fate === 'flying'),
+);
+const isDown = $derived(voter.machine === 'down');
+const inMemory = $derived(recordsOf({ ...voter, lastIndex: voter.log.entries.length }));
+const onDisk = $derived(recordsOf(voter.saved));
+/** The progress of the power cut, in which the volatile records fall. */
+const fall = $derived(isDown ? (between?.progress ?? 1) : 0);
+/** The progress of the latest sync or recovery, which a crash stops. */
+const progress = $derived.by(() => {
+  const own = player.entries.filter(({ node }) => node === B);
+  const cause = own.findLast(
+    ({ index, event }) => index < player.cursor && CAUSES.includes(event.type),
+  );
+  const fromTicks = cause?.timeTicks ?? 0;
+  const end = own.find(
+    ({ timeTicks, event }) => timeTicks > fromTicks && event.type === 'file.durable',
+  );
+  const toTicks = Math.min(end?.timeTicks ?? Infinity, fromTicks + SYNC_TICKS_MAX);
+  return progressOf(fromTicks, toTicks, isDown ? (voter.spans.at(-1)?.fromTicks ?? 0) : nowTicks);
+});
+
+function recordsOf({ term, vote, lastIndex }: SavedView): string[] {
+  const entries = voter.log.entries.slice(0, lastIndex);
+  const ballot = `${vote ? `voted for ${letterOf(vote)}` : 'no vote'}\nterm ${term}`;
+  return [ballot, ...entries.map((entry) => wordOf(now, entry))];
+}
 </script>
 
-{#snippet record(
-  { term, vote, lastIndex }: SavedView,
-  concept: 'volatile' | 'durable',
-  leader = '',
-)}
-  <p class="record shape" data-concept={concept}>
-    <b>{vote ? `voted for ${letterOf(vote)}` : 'no vote'}</b>
-    <span>term {term}, {plural(lastIndex, 'entry', 'entries')}</span>
-    <span>{leader}</span>
+<!-- `shift` is the distance from the record's place, in units of that from the memory to the disk. -->
+{#snippet record(text: string, at: number, concept: string, shift = 0)}
+  <p
+    class="record shape"
+    data-concept={concept}
+    style:grid-area={at ? `2 / ${at}` : '1 / 1 / 2 / 3'}
+    style:--shift={shift}
+  >
+    <b>{text}</b>
   </p>
 {/snippet}
 
 <div class="voter ui-narrow">
   <RaftCluster view={labeledView(now, labelOf)} {nowTicks} layout={LAYOUT} hasTimers={false}>
-    {#snippet inside({ id, machine, role })}
+    {#snippet inside({ id, role, status })}
       {#if id === B}
-        <div class="inside">
-          <Medium kind="memory" isOff={voter.machine === 'down'}>
+        <div class="inside" style:--fall={fall}>
+          <Medium kind="memory" isOff={isDown}>
             {#if isRecovering(voter)}
-              <p class="record">reading the disk…</p>
+              {#each onDisk as text, at (at)}{@render record(
+                  text,
+                  at,
+                  'volatile',
+                  1 - progress,
+                )}{/each}
             {:else}
-              {@render record(
-                { ...voter, lastIndex: lastIndex(voter.log) },
-                'volatile',
-                `leader: ${voter.leader ? letterOf(voter.leader) : 'unknown'}`,
-              )}
+              {#each inMemory as text, at (at)}{@render record(text, at, 'volatile')}{/each}
+              <p class="leader">leader: {voter.leader ? letterOf(voter.leader) : 'unknown'}</p>
             {/if}
           </Medium>
-          <p class={['sync', { running: held }]}>sync<b>→</b>{held ? 'running' : 'idle'}</p>
-          <Medium kind="disk">{@render record(voter.saved, 'durable')}</Medium>
+          <b>{held ? 'sync →' : isRecovering(voter) ? '← read' : ''}</b>
+          <Medium kind="disk">
+            {#each onDisk as text, at (at)}{@render record(text, at, 'durable')}{/each}
+            {#each isRecovering(voter) ? [] : inMemory as text, at (at)}
+              {#if text !== onDisk[at]}
+                {@render record(
+                  text,
+                  at,
+                  isDown ? 'lost' : 'volatile',
+                  (progress - 1) * (1 - fall) - fall / 2,
+                )}
+              {/if}
+            {/each}
+          </Medium>
         </div>
-      {:else if machine === 'down'}
-        down
       {:else}
-        {const vote = $derived(role === 'follower' && now.nodes[id - 1]?.vote)}
-        {vote ? `voted for ${letterOf(vote)}` : role}
+        {role === 'candidate' ? role : status}
       {/if}
     {/snippet}
     {#if held}
@@ -94,38 +139,53 @@ const held = $derived(heldBy(voter));
 }
 
 .inside {
+  --lane: 20cqw;
   display: grid;
-  grid-template-columns: minmax(0, 1fr) 4.2em minmax(0, 1fr);
-  align-items: center;
+  grid-template-columns: minmax(0, 1fr) var(--lane) minmax(0, 1fr);
   width: calc(100cqw - 2 * var(--space-2));
 }
 
+.inside :global(.medium .contents.contents) {
+  display: grid;
+  grid-template: 2.8em 1.7em 1.1em / 1fr 1fr;
+  gap: 2px;
+  visibility: visible;
+  opacity: 1;
+}
+
 .record,
-.sync,
 .held {
   display: grid;
-  justify-items: center;
+  place-items: center;
 }
 
 .record {
-  box-sizing: content-box;
-  align-content: center;
-  height: 3lh;
-  padding-block: var(--space-1);
+  white-space: pre;
+  translate: calc(var(--shift) * (50cqw - var(--space-2) + var(--lane) / 2));
 }
 
-.sync b {
-  font-size: 1.6em;
+.record:not([data-concept='durable']),
+.leader {
+  z-index: 1;
+  transform: translateY(calc(var(--fall) * 1.5em)) rotate(calc(var(--fall) * 8deg));
 }
 
-.running {
-  font-weight: 700;
-  color: var(--c-current);
+[data-concept='volatile'],
+.leader {
+  opacity: calc(1 - var(--fall));
+}
+
+[data-concept='lost'] b {
+  text-decoration: line-through;
+}
+
+.leader {
+  grid-area: 3 / 1 / 4 / 3;
 }
 
 /* The response waits where its flight will start. */
 .held {
-  inset: auto auto 50% 50%;
+  inset: auto auto 57% 50%;
   translate: -50%;
 }
 

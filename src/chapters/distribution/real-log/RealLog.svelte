@@ -1,7 +1,7 @@
 <script lang="ts" module>
 // Figure: a Raft server holds back its vote until the vote is on disk.
 import { prepare } from '../../../kit/play/history.ts';
-import { crash, finishSync, realLog, restart } from './scenario.ts';
+import { ask, crash, finishSync, HOLDING, realLog, restart } from './scenario.ts';
 
 await prepare(realLog);
 </script>
@@ -13,35 +13,41 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import DiskScene from './DiskScene.svelte';
-import { heldBy, voterIn } from './story.ts';
+import { voterIn } from './story.ts';
 
 const player = new Player(realLog);
-/** The cursor at which B's vote waits for the disk. */
-const voteCursor = player.posterCursor;
 
 function buttonsOf(state: ClusterState): Button<ClusterAction>[] {
   const voter = voterIn(state);
+  const fault: Button<ClusterAction> =
+    voter.machine === 'down' ? { action: restart } : { action: crash, kind: 'fault' };
+  if (voter.machine === 'up' && voter.boots === 1 && !voter.saved.vote)
+    return [
+      voter.vote
+        ? { label: 'Finish the sync', action: finishSync }
+        : { label: 'Deliver the request', action: ask },
+      fault,
+    ];
+  const action = () => player.actInstead([...HOLDING, crash]);
   return [
-    voter.machine === 'down' ? { action: restart } : { action: crash, kind: 'fault' },
-    heldBy(voter) === 'vote'
-      ? { label: 'Let the sync finish', action: finishSync }
-      : {
-          label: 'Back to the vote',
-          action: () => player.show(voteCursor),
-          isSuggested: voter.boots > 1,
-          isManual: true,
-        },
+    fault,
+    {
+      label: 'Crash B during the sync',
+      action,
+      isSuggested: voter.boots > 1 && voter.machine === 'up',
+      isManual: true,
+    },
   ];
 }
 </script>
 
 <Figure
   {player}
-  question="Why hasn’t B sent its vote yet?"
+  question="When may B send its vote?"
   stopsAtEvents
-  storyPresses={2}
+  storyPresses={3}
   stageHeight="20rem"
   actions={({ state }) => buttonsOf(state)}
 >
-  {#snippet stage({ state, nowTicks })}<DiskScene {state} {nowTicks} />{/snippet}
+  {#snippet stage()}<DiskScene {player} />{/snippet}
 </Figure>

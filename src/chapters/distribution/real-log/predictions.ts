@@ -3,8 +3,7 @@
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import { RECOVER } from './facts.ts';
-import { realLog } from './scenario.ts';
+import { RECOVER, realLog } from './scenario.ts';
 import { voterIn } from './story.ts';
 
 const { state, history } = resultOfRun(realLog, realLog.script.with(-1, RECOVER));

@@ -1,7 +1,6 @@
 // Scenarios for Raft's persistent state, with reliable disks and with a disk that ignores syncs.
 
 import { FIRST_CLIENT } from '../../../kit/engine.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
 import { pairScenario } from '../../../kit/worlds/raft/pair.ts';
@@ -31,6 +30,10 @@ const put = (value: string, forTicks: number): ClusterAction => ({
 });
 export const crash: ClusterAction = { do: 'crash', node: B, survive: 'nothing', forTicks: ms(60) };
 export const restart: ClusterAction = { do: 'restart', node: B, forTicks: ms(250) };
+/** A restart that ends before the leader's next heartbeat arrives. */
+export const RECOVER: ClusterAction = { ...restart, forTicks: ms(10) };
+/** From the opening position, long enough for A's request, B's sync and B's response. */
+export const ask: ClusterAction = { do: 'run', ticks: ms(27) };
 /** Long enough for a sync to finish and for the vote to reach A. */
 export const finishSync: ClusterAction = { do: 'run', ticks: ms(20) };
 
@@ -46,17 +49,14 @@ export const realLog = clusterScenario({
   opening: 'A requests votes. What does B do before it responds?',
   buttons: [crash, restart, 'run'],
   narrate,
-  poster: (entries) => {
-    const persistedAt = entries.findIndex(
-      ({ node, event }) => node === B && event.type === 'raft.persisted',
-    );
-    const syncAt = entries
-      .slice(0, persistedAt)
-      .findLastIndex(({ node, event }) => node === B && event.type === 'file.sync');
-    return syncAt + 1;
-  },
-  prompt: sentence`B’s vote is ${{ concept: 'volatile', text: 'only in memory' }}, so B holds back its response. Press “Crash B” before the sync finishes to see why.`,
+  poster: (entries) =>
+    entries.findLastIndex(({ event }) => event.type === 'net.send' && event.name === 'vote') + 1,
+  prompt:
+    'A asks for votes. Deliver its request to see what B does before it responds, and crash B at any moment.',
 });
+
+/** A's election, cut short in the middle of the sync of B's vote. */
+export const HOLDING: readonly ClusterAction[] = [{ ...hurry(A), forTicks: ms(37.5) }];
 
 export const DISK_NAMES = ['honest disks', 'disks that lie'] as const;
 

@@ -1,22 +1,25 @@
 // The response that B holds back, and the narration of the drawing that shows its memory and disk.
 
-import { LOST, VOLATILE } from '../../../kit/play/concepts.ts';
+import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
+import { DURABLE, LOST, VOLATILE } from '../../../kit/play/concepts.ts';
 import { sentence } from '../../../kit/play/sentence.ts';
-import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
+import {
+  keySteps,
+  type Passage,
+  type StepDraft,
+  type StepDrafts,
+} from '../../../kit/play/steps.ts';
 import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import {
-  type ClusterPassage,
-  eventSteps,
-  narrateCluster,
-} from '../../../kit/worlds/raft/narrate.ts';
+import { type ClusterPassage, narrateCluster } from '../../../kit/worlds/raft/narrate.ts';
 import type { PairEvent, PairState } from '../../../kit/worlds/raft/pair.ts';
 import { partsOf } from '../../../kit/worlds/raft/situation.ts';
 
 /** The server whose inside is drawn. */
 export const VOTER = 2;
+const STEP_MS = 2600;
 
 export function voterIn(state: ClusterState): NodeView {
   return nodeOf(state, VOTER) as NodeView;
@@ -36,112 +39,86 @@ export function heldBy(node: NodeView): 'vote' | 'entry' | undefined {
 }
 
 export function narrate(passage: ClusterPassage): StepDrafts {
-  const { action, before, after } = passage;
-  const voter = voterIn(after);
-  if (after.violation || voter.diskLies || action.do === 'put') return narrateCluster(passage);
-  const wasHeld = heldBy(voterIn(before)) === 'vote';
-  const story = wasHeld ? (lostVote(passage) ?? storedVote(passage)) : undefined;
-  if (story) return story;
-  // Only B's part of an election is drawn.
-  const steps = eventSteps(passage, ({ weight }) => weight > 5);
-  return [...steps, resultOf(passage)];
+  const { action, after } = passage;
+  if (after.violation || voterIn(after).diskLies || action.do === 'put')
+    return narrateCluster(passage);
+  const steps = keySteps(passage, (entry) => voterStep(entry, passage));
+  const isVoteInFlight = action.do === 'run' && steps.at(-1)?.name === 'Respond';
+  const ending = isVoteInFlight ? 'The response reaches A' : undefined;
+  const phrase = action.do === 'crash' ? 'A and C continue without B' : ending;
+  const result = { name: 'Result', phrase, motionMs: phrase ? 2000 : 0, ...resultOf(passage) };
+  return [...steps.map((step) => ({ motionMs: STEP_MS, until: step.at, ...step })), result];
 }
 
-/** Tells how a crash erased the vote that B was holding back. */
-function lostVote(passage: ClusterPassage): StepDraft[] | undefined {
-  const crash = passage.find('node.crash', ({ node }) => node === VOTER);
-  const { vote, term, saved, machine } = voterIn(passage.after);
-  if (!crash || machine !== 'down' || (saved.vote === vote && saved.term === term))
-    return undefined;
-  const candidate = letterOf(vote);
-  const won = passage.after.terms.find((one) => one.term === term && one.leader === vote);
-  const [supporter] = won?.votes.find(([from, to]) => to === vote && from !== vote) ?? [];
-  const outcome = supporter ? `won with ${letterOf(supporter)}’s vote` : 'hasn’t counted it';
-  return [
-    {
-      caption: sentence`B loses power before the sync finishes, so its vote for ${candidate} is ${LOST}.`,
-      from: crash,
-      at: crash,
-      focus: 'memory',
-    },
-    {
-      caption: `The disk has no record of that vote, so after a restart B could vote again in term ${term}.`,
-      code: 'down',
-      focus: 'disk',
-    },
-    {
-      caption: `Losing the vote is safe only because B never sent it. ${candidate} ${outcome}.`,
-      code: 'summary',
-      focus: partsOf([vote]),
-    },
-  ];
-}
-
-/** Tells how the vote that B was holding back reached its disk, and then the candidate. */
-function storedVote(passage: ClusterPassage): StepDraft[] | undefined {
-  const sent = passage.find(
-    'net.send',
-    ({ event }) => event.from === VOTER && event.name === 'vote-reply',
-  );
-  const stored = passage.find('raft.persisted', ({ node }) => node === VOTER);
-  if (passage.action.do !== 'run' || !stored || !sent || sent.index < stored.index)
-    return undefined;
-  // The second step ends while the vote is in flight, so that its last frame draws the vote.
-  const next = passage.find('net.deliver', ({ index }) => index > sent.index);
-  const candidate = sent.event.to;
-  return [
-    {
-      caption: ['The sync finishes, so B’s vote is ', { concept: 'durable' }, '.'],
-      at: stored,
-      focus: 'disk',
-    },
-    {
-      caption: `Only now does B send the vote to ${letterOf(candidate)}.`,
-      until: next && next.event.message !== sent.event.message ? next : sent,
+function voterStep(entry: Recorded<WorldEvent>, passage: ClusterPassage): StepDraft | undefined {
+  const { event, node, timeTicks } = entry;
+  const stored = passage.find('raft.persisted', (one) => one.node === VOTER);
+  const held = stored && heldBy(voterIn(passage.stateBefore(stored)));
+  if (held && entry === passage.find('net.deliver', ({ index }) => index > stored.index))
+    return {
+      name: 'Respond',
+      phrase: 'Only now does B respond',
+      caption: `Only now does B send the ${held === 'vote' ? 'vote' : 'confirmation'} to A.`,
       code: { name: 'release', at: stored },
-      focus: partsOf([candidate]),
-    },
-    resultOf(passage),
-  ];
+      focus: partsOf([1]),
+    };
+  if (node !== VOTER) return undefined;
+  if (held && entry === stored)
+    return {
+      name: 'Sync',
+      phrase: `The ${held} goes to the disk first`,
+      caption: sentence`B syncs the ${held}, which is ${DURABLE} only once it is on the disk.`,
+      focus: 'disk',
+    };
+  if (event.type === 'raft.vote' && event.granted && !event.pre)
+    return {
+      name: 'Request',
+      phrase: 'A asks for votes',
+      caption: sentence`When A’s request arrives, B votes for A. While that vote is ${VOLATILE}, B holds back its response.`,
+      code: { name: 'hold', at: entry },
+      focus: 'memory',
+    };
+  if (event.type === 'node.crash')
+    return {
+      name: 'Crash',
+      phrase: 'The power cut erases B’s memory',
+      caption: sentence`B loses power. Every record that is not on its disk is ${LOST}.`,
+      from: entry,
+      isContinuous: true,
+      focus: 'memory',
+    };
+  if (voterIn(passage.after).boots === 1) return undefined;
+  if (event.type === 'raft.start')
+    return {
+      name: 'Recover',
+      phrase: 'B reads the records on its disk',
+      caption: 'B recovers its term, vote and log, but not which server is the leader.',
+      focus: 'memory',
+    };
+  if (event.type !== 'raft.role' || event.reason !== 'heard from leader') return undefined;
+  return {
+    name: 'Contact',
+    phrase: 'The leader contacts B',
+    caption: `A message from ${letterOf(event.leader)} tells B which server is the leader.`,
+    from: passage.find('net.send', (sent) => sent.event.arrivesAtTicks === timeTicks),
+    code: { name: 'follow', at: entry },
+    focus: 'memory',
+  };
 }
 
-function resultOf(passage: ClusterPassage): StepDraft {
-  const voter = voterIn(passage.after);
+function resultOf({ after }: ClusterPassage): StepDraft {
+  const voter = voterIn(after);
   const { vote, term } = voter.saved;
-  const held = heldBy(voter);
   const disk = (caption: string) => ({ caption, focus: 'disk', code: 'summary' });
-  const cause = passage
-    .all(held === 'vote' ? 'raft.vote' : 'raft.append')
-    .findLast(({ node }) => node === VOTER);
-  if (held)
-    return {
-      caption: sentence`B’s ${held === 'vote' ? 'vote' : 'new log entry'} is still ${VOLATILE}, so B holds back its response until the sync finishes.`,
-      code: cause ? { name: 'hold', at: cause } : 'summary',
-      focus: 'memory',
-    };
-  if (vote && passage.action.do === 'restart' && !voter.leader && !isRecovering(voter))
-    return {
-      caption:
-        'B has recovered its term, vote and log from its disk, but it doesn’t know which server is the leader.',
-      code: 'summary',
-      focus: 'memory',
-    };
-  const followed = passage.find(
-    'raft.role',
-    ({ node, event }) => node === VOTER && event.reason === 'heard from leader',
-  );
-  if (followed && voter.boots > 1)
-    return {
-      caption: `B has heard from ${letterOf(followed.event.leader)}, so it knows which server is the leader.`,
-      code: { name: 'follow', at: followed },
-      focus: 'memory',
-    };
-  if (!vote)
+  if (heldBy(voter)) return disk('B holds back its response until the sync finishes.');
+  if (voter.vote && !vote && !isRecovering(voter))
     return disk(
-      `B’s disk holds no vote for term ${term}, and B never sends a vote that it hasn’t stored.`,
+      `B’s vote is lost, so B could vote again in term ${voter.term}. That is safe only because B never sent it.`,
     );
   return disk(
-    `B’s vote for ${letterOf(vote)} is on its disk, so even after a crash B can’t vote for another candidate in term ${term}.`,
+    vote
+      ? `B’s vote for ${letterOf(vote)} is on its disk, so even after a crash B can’t vote for another candidate in term ${term}.`
+      : 'B’s disk holds no vote, and B never sends a vote that it hasn’t stored.',
   );
 }
 
@@ -151,21 +128,15 @@ export function narrateSecondVote(
 ): StepDrafts | undefined {
   const [honest, lying] = passage.after.sides;
   const focus = [0, 1].map((side) => `side-${side}-node-${VOTER}`);
+  const atOnce = (caption: string) => [{ caption, focus, motionMs: 0 }];
   if (passage.action.do === 'crash' && passage.action.node === VOTER)
-    return [
-      {
-        caption: 'B loses power in both clusters, after its disk has reported the vote as durable.',
-        focus,
-      },
-    ];
+    return atOnce(
+      'B loses power in both clusters, after its disk has reported the vote as durable.',
+    );
   if (passage.action.do === 'restart' && voterIn(honest).vote && !voterIn(lying).vote)
-    return [
-      {
-        caption:
-          'B restarts, and can now reach only C. The honest disk has kept B’s vote, but the disk that lied has lost it.',
-        focus,
-      },
-    ];
+    return atOnce(
+      'B restarts, and can now reach only C. The honest disk has kept B’s vote, but the disk that lied has lost it.',
+    );
   const refused = passage.find('raft.vote', ({ event }) => event.reason === 'voted already');
   const granted = passage.find('raft.vote', ({ event }) => event.side === 1 && !event.pre);
   const leaders = leadersOf(lying).map(({ id }) => id);

@@ -25,7 +25,6 @@ const OLD = code('x=old');
 const CLOCK_JUMP_TICKS = ms(300);
 /** Enough time for one round of vote requests and replies. */
 const CAMPAIGN_TICKS = ms(50);
-const TRIES_MAX = 4;
 const WAIT_TICKS = ms(1000);
 const STEP_MS = 2400;
 
@@ -145,11 +144,8 @@ function electionStep(at: Recorded<WorldEvent>, passage: ClusterPassage, index: 
   const name = letterOf(at.node);
   const crashed = passage.find('node.crash')?.node;
   const hasRestarted = passage.find('node.start', ({ node }) => node === at.node);
-  const start = hasRestarted
-    ? `${name} restarts, and`
-    : crashed
-      ? `${letterOf(crashed)} crashes, and ${name}`
-      : name;
+  const subject = crashed ? `${letterOf(crashed)} crashes, and ${name}` : name;
+  const start = hasRestarted ? `${name} restarts, and` : subject;
   const { term, votes = [] } = passage.stateAfter(at).terms.at(-1) ?? {};
   const voters = votes.flatMap(([from, to]) => (to === at.node && from !== to ? [from] : []));
   return {
@@ -164,7 +160,7 @@ function electionStep(at: Recorded<WorldEvent>, passage: ClusterPassage, index: 
   };
 }
 
-/** Adds phrases to the lab's narration of an election. Playback shows only the ballot and its result. */
+/** Adds phrases to the lab's narration of an election. Playback shows only the ballot. */
 export function narrateOldLog(passage: ClusterPassage): StepDrafts {
   const result = leaderIn(passage.after) ? 'The leader sends its entries' : 'E counts its votes';
   return narrateLogMap(passage).map((step) => ({
@@ -204,12 +200,8 @@ function fateOfOld(passage: ClusterPassage): StepDraft {
       holdersOf(before).length >= majority(ALL.length)
         ? sentence`${replaced} ${OLD}, although a majority had it. That is safe only because A never committed it.`
         : sentence`${leader} ${verb} its entries after index ${String(agreed)}, where the logs agree. ${replaced} ${OLD}, which was never committed.`;
-    return {
-      phrase: sentence`${leader}’s log replaces ${OLD}`,
-      caption,
-      motionMs: 1.6 * STEP_MS,
-      focus: entryParts(losers, 2),
-    };
+    const phrase = sentence`${leader}’s log replaces ${OLD}`;
+    return { phrase, caption, motionMs: 1.6 * STEP_MS, focus: entryParts(losers, 2) };
   }
   if (isOldCommitted(after)) {
     const caption = sentence`The leader’s own no-op is on a majority, which commits it and every entry before it, including ${OLD}.`;
@@ -230,10 +222,8 @@ function fateOfOld(passage: ClusterPassage): StepDraft {
 /** Advances a server's clock until it becomes leader. */
 function hurry(world: ClusterWorld, node: number): void {
   const leads = () => world.leaders()[0] === node;
-  for (let tries = 0; tries < TRIES_MAX && !leads(); tries++) {
-    world.act({ do: 'clock', node, jumpTicks: CLOCK_JUMP_TICKS });
-    world.run(CAMPAIGN_TICKS, leads);
-  }
+  if (!leads()) world.act({ do: 'clock', node, jumpTicks: CLOCK_JUMP_TICKS });
+  world.run(CAMPAIGN_TICKS, leads);
 }
 
 /** Restarts and elects a server. Its first term is already taken, so those requests are dropped. */

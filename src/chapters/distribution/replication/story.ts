@@ -224,17 +224,11 @@ function writeSteps(passage: ClusterPassage, write: Write): StepDraft[] | undefi
   );
   const confirmed = (commit && latestWrite(passage.stateAfter(commit))?.confirmed) ?? [];
   const { nodes } = passage.after;
-  const quorum = passage.find(
-    'raft.progress',
-    (at) =>
-      at.index > appended.index &&
-      (latestWrite(passage.stateAfter(at))?.confirmed.length ?? 0) >= majority(nodes.length),
-  );
   const copies = passage
     .all('raft.append')
     .filter(({ index, event }) => index > appended.index && event.firstIndex === entry?.index);
   // The code is shown on a follower that the drawing shows as still waiting for its disk, if any.
-  const drawn = quorum ? passage.stateAfter(quorum).nodes : nodes;
+  const drawn = commit ? passage.stateAfter(commit).nodes : nodes;
   const waiting = drawn.find(
     (node) => node.id !== appended.node && copyOn(node, write) === 'volatile',
   );
@@ -257,7 +251,7 @@ function writeSteps(passage: ClusterPassage, write: Write): StepDraft[] | undefi
       caption: `${leader} sends the entry to its followers. Each one confirms it only when it is on disk.`,
       name: 'Copy',
       phrase: 'Each follower stores it, and then confirms',
-      until: (quorum ?? commit)?.index ?? passage.end,
+      until: commit?.index ?? passage.end,
       motionMs: 4500,
       code: copied ? { name: 'confirm', at: copied } : appended,
       focus: partsOf(nodes.map(({ id }) => id).filter((id) => id !== appended.node)),

@@ -63,7 +63,6 @@ const selectedNode = $derived(selected?.kind === 'node' ? nodeOf(now, selected.i
 const peers = $derived(selectedNode?.peers ?? []);
 const columns = $derived(columnsOf(now, columnCount));
 const parcels = $derived(parcelsOf(now).filter(({ message }) => isDrawn(message)));
-const inColumns = $derived(columnCount ? parcels.filter(({ entry }) => entry) : []);
 /** The last track has room for a discarded entry or a next index. */
 const tracks = $derived([
   ...columns.map(({ isWide }) => (isWide ? 'minmax(2.75rem, var(--card-width))' : '2.5rem')),
@@ -107,11 +106,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
   {#if typeof contents === 'object'}<Card entry={contents} />{:else}{contents}{/if}
 {/snippet}
 
-<div
-  class={['log-map', { large: columnCount }]}
-  style:--servers={nodes.length}
-  style:--head-rows={HEAD_ROWS}
->
+<div class="log-map" style:--servers={nodes.length} style:--head-rows={HEAD_ROWS}>
   <div class="parts" {@attach onselect && rovingStop}>
     {#if head}
       <div class="head">{@render head()}</div>
@@ -175,8 +170,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
           <ServerLog
             {now}
             {node}
-            {nowTicks}
-            arriving={inColumns.filter(({ message }) => message.to === node.id)}
+            large={columnCount ? { parcels, nowTicks } : undefined}
             firstIndex={columns[0]?.index ?? 1}
             newestIndex={columns.at(-1)?.index ?? 1}
             progress={progressOn(node.id)}
@@ -211,7 +205,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
     </div>
     <Traffic
       {now}
-      parcels={parcels.filter((one) => !inColumns.includes(one))}
+      parcels={parcels.filter(({ entry }) => !(columnCount && entry))}
       {nowTicks}
       {isStill}
       isMoving={player.isMoving}

@@ -14,15 +14,15 @@ import {
   recentVerdict,
   type Stretch,
   stretchesOf,
+  wordOf,
 } from './layout.ts';
 import { type Parcel, partOf } from './traffic.ts';
 
 interface Props {
   now: ClusterState;
-  nowTicks: number;
   node: NodeView;
-  /** The entries that travel to this log within their columns. */
-  arriving: readonly Parcel[];
+  /** Set for a large log, whose entries have their term's color, and arrive within their columns. */
+  large: { parcels: readonly Parcel[]; nowTicks: number } | undefined;
   /** The indexes of the first and the last column. */
   firstIndex: number;
   newestIndex: number;
@@ -30,8 +30,7 @@ interface Props {
   progress: PeerView | undefined;
   isAnimated: boolean;
 }
-let { now, nowTicks, node, arriving, firstIndex, newestIndex, progress, isAnimated }: Props =
-  $props();
+let { now, node, large, firstIndex, newestIndex, progress, isAnimated }: Props = $props();
 
 const SLIDE_MS = 250;
 /** A log that is this many entries behind can be scrolled out of view on a phone. */
@@ -59,7 +58,7 @@ function columns(first: number, last = first): string {
 
 /** A new entry slides from its server to its index, unless it has traveled there. */
 function slideIn(cell: HTMLElement): void {
-  if (!untrack(() => isAnimated && (node.role === 'leader' || !cell.closest('.large')))) return;
+  if (!untrack(() => isAnimated && (node.role === 'leader' || !large))) return;
   const translate = [`${-cell.offsetLeft - cell.offsetWidth}px`, '0'];
   cell.animate({ translate, zIndex: [2, 2] }, { duration: SLIDE_MS, easing: 'ease-out' });
 }
@@ -67,15 +66,21 @@ function slideIn(cell: HTMLElement): void {
 
 {#snippet card(entry: LogEntry, record?: 'volatile' | 'lost')}
   {const contents = $derived(contentsOf(now, entry))}
-  {#if typeof contents === 'object'}
+  {#if typeof contents === 'object' && !large}
     <Card entry={{ ...contents, ...(record && { record }) }} />
   {:else}
-    <span class="word ui-center" data-concept={record}>{contents}</span>
+    <span
+      class="word ui-center {entry.kind}"
+      data-concept={record}
+      style:--term={colorOfTerm(entry.term)}
+    >
+      {wordOf(now, entry)}
+    </span>
   {/if}
 {/snippet}
 
 <div
-  class={['log', { down: node.machine === 'down' }]}
+  class={['log', { large, down: node.machine === 'down' && !large }]}
   role="group"
   aria-label="Log of {letterOf(id)}, committed to index {log.commitIndex}"
 >
@@ -100,22 +105,21 @@ function slideIn(cell: HTMLElement): void {
       class="cell"
       data-part={entryParts([id], entry.index)[0]}
       style:grid-column={columns(entry.index)}
-      style:--term={colorOfTerm(entry.term)}
       {@attach slideIn}
     >
       <span class="sr-only">Entry {entry.index}, term {entry.term}:</span>
       {@render card(entry, entry.persisted ? undefined : 'volatile')}
     </span>
   {/each}
-  {#each arriving as parcel (parcel.message.id)}
+  {#each large?.parcels ?? [] as parcel (parcel.message.id)}
     {const { message, entry, lostAtTicks } = $derived(parcel)}
+    {const nowTicks = $derived(large?.nowTicks ?? 0)}
     {const isInFlight = $derived(message.sentAtTicks < nowTicks && nowTicks < lostAtTicks)}
-    {#if entry && isInFlight && entryAt(log, entry.index)?.term !== entry.term}
+    {#if entry && message.to === id && isInFlight && entryAt(log, entry.index)?.term !== entry.term}
       <span
         class="arriving"
         aria-hidden="true"
         style:grid-column={columns(entry.index)}
-        style:--term={colorOfTerm(entry.term)}
         style:--rows={(message.from - id) * (1 - partOf(parcel, nowTicks, 0))}
       >
         {@render card(entry)}
@@ -151,7 +155,7 @@ function slideIn(cell: HTMLElement): void {
   height: var(--row);
 }
 
-.down:not(:global(.large) *) {
+.down {
   filter: saturate(0.35);
 }
 
@@ -203,26 +207,6 @@ function slideIn(cell: HTMLElement): void {
   transform: translate(6%, calc(var(--rows) * var(--row))) rotate(-4deg) scale(0.85);
 }
 
-/* A large entry has the color of its term, and one line. */
-:global(.large) .log :global(:is(.entry, .word):not([data-concept='lost'])) {
-  display: flex;
-  align-items: center;
-  justify-content: center;
-  background: color-mix(in oklab, var(--term) 24%, var(--surface));
-  border-color: var(--term);
-  font-size: clamp(var(--text-min), 3.6cqw, 1rem);
-  color: var(--ink);
-}
-
-:global(.large) .log :global(.entry:not([data-concept='lost'])) {
-  border-width: 2px;
-  font-weight: 700;
-
-  & :global(b::after) {
-    content: '=';
-  }
-}
-
 .word {
   height: var(--card-height);
   background: var(--surface);
@@ -230,6 +214,17 @@ function slideIn(cell: HTMLElement): void {
   border-radius: var(--radius);
   color: var(--ink-soft);
   white-space: nowrap;
+}
+
+:where(.large) .word {
+  background: color-mix(in oklab, var(--term) 24%, var(--surface));
+  border-color: var(--term);
+  font-size: clamp(var(--text-min), 3.6cqw, 1rem);
+  color: var(--ink);
+}
+
+.large .command {
+  font-weight: 700;
 }
 
 .word[data-concept='volatile'] {

@@ -6,7 +6,7 @@ import { letterOf, lettersText } from '../../worlds/nodes.ts';
 import { type ClusterState, COMMANDS_MAX } from '../../worlds/projections/cluster.ts';
 import { entryAt, type LogEntry, lastIndex } from '../../worlds/projections/cluster-log.ts';
 import type { NodeView, Verdict } from '../../worlds/projections/cluster-node.ts';
-import { type Contents, contentsOfRequest } from '../../worlds/raft/entries.ts';
+import { type Contents, contentsOf, contentsOfRequest } from '../../worlds/raft/entries.ts';
 import { sidesOf } from '../../worlds/raft/sides.ts';
 import { ms } from '../../worlds/time.ts';
 
@@ -37,6 +37,12 @@ export function columnsOf({ nodes }: ClusterState, countMin = 1) {
     index,
     isWide: nodes.some(({ log }) => entryAt(log, index)?.kind === 'command'),
   }));
+}
+
+/** Returns an entry's contents as one word, such as `x=1` or `no-op`. */
+export function wordOf(state: ClusterState, entry: LogEntry): string {
+  const contents = contentsOf(state, entry);
+  return typeof contents === 'string' ? contents : `${contents.key}=${contents.value}`;
 }
 
 export function stretchesOf(values: readonly number[], firstPosition = 0): Stretch[] {

@@ -15,6 +15,7 @@ import { messages } from '../../../../src/chapters/distribution/messages/scenari
 import { ranges } from '../../../../src/chapters/distribution/ranges/scenario.ts';
 import {
   crash,
+  HOLDING,
   realLog,
   restart,
 } from '../../../../src/chapters/distribution/real-log/scenario.ts';
@@ -77,7 +78,11 @@ test('distribution/messages: C is paused as soon as it is said to be', () => {
 });
 
 test('distribution/real-log: a restarted server doesn’t hold the vote that it lost', () => {
-  const frames = framesOf(realLog, act(crash), act(restart));
+  const frames = framesOf(
+    realLog,
+    (player) => player.actInstead([...HOLDING, crash]),
+    act(restart),
+  );
   expect(heldBy(voterIn(stateUnder(frames, 1)))).toBeUndefined();
   expect(voterIn(stateUnder(frames, 2)).saved.vote).toBe(0);
 });

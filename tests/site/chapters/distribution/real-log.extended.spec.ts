@@ -1,8 +1,6 @@
 // Tests the page on the real log: a held vote, the comparison of two clusters, and the exercise.
 
 import { expect, test } from '@playwright/test';
-import { realLog } from '../../../../src/chapters/distribution/real-log/scenario.ts';
-import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
   predict,
   press,
@@ -22,19 +20,17 @@ test('a vote survives a crash only after the sync', { tag: '@phone' }, async ({
 }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'real-log');
-  await expect(root.locator('.held')).toContainText('not sent yet');
-  await press(root.getByRole('button', { name: 'Crash B', exact: true }), hasTouch);
+  const disk = root.locator('[data-part="disk"] [data-concept="durable"]').first();
+  for (const name of ['Deliver the request', 'Crash B']) {
+    await press(root.getByRole('button', { name, exact: true }), hasTouch);
+    await toTheEnd(root);
+  }
+  await expect(disk).toContainText('voted for A');
+  await press(root.getByRole('button', { name: 'Crash B during the sync' }), hasTouch);
   await toTheEnd(root);
-  await expect(root.locator('[data-part="disk"]')).toContainText('no vote');
-  await expectCaptionAfter(root.locator('.figure-caption'), realLog, [
-    { do: 'crash', node: 2, survive: 'nothing' },
-  ]);
-  await press(root.getByRole('button', { name: 'Back to the vote' }), hasTouch);
-  await press(root.getByRole('button', { name: 'Let the sync finish' }), hasTouch);
-  await toTheEnd(root);
-  await press(root.getByRole('button', { name: 'Crash B', exact: true }), hasTouch);
-  await toTheEnd(root);
-  await expect(root.locator('[data-part="disk"]')).toContainText('voted for A');
+  await expect(disk).toContainText('no vote');
+  await expect(root.locator('.record[data-concept="lost"]')).toContainText('voted for A');
+  await expect(root.locator('.figure-caption')).toContainText('never sent it');
 });
 
 test('a link reproduces the run', {

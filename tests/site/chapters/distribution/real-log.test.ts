@@ -1,13 +1,14 @@
 import { describe, expect, test, vi } from 'vitest';
 import { describeAnyFile } from '../../../../engine/console/describe-any-file.ts';
 import type { EngineEvent } from '../../../../engine/trace/events.ts';
-import { HOLDING } from '../../../../src/chapters/distribution/real-log/facts.ts';
 import {
   A,
+  ask,
   B,
   C,
   finishSync,
   forgetful,
+  HOLDING,
   realLog,
   TWICE,
 } from '../../../../src/chapters/distribution/real-log/scenario.ts';
@@ -19,6 +20,7 @@ import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { bytesOf, NO_FILES, projectFiles } from '../../../../src/kit/worlds/projections/files.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 import type { ClusterWorld } from '../../../../src/kit/worlds/raft/world.ts';
+import { captionFor } from '../../../support/captions.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 vi.stubGlobal('requestAnimationFrame', () => 1);
@@ -33,10 +35,8 @@ const crash = (survive: 'nothing' | 'everything'): ClusterAction => ({
 const restart: ClusterAction = { do: 'restart', node: B, forTicks: 400_000 };
 
 describe('the figures of the page on the real log', () => {
-  test('the poster shows B persisting its vote before it responds', () => {
-    const { entries } = run(realLog, scriptOf(realLog));
-    const cursor = realLog.poster?.(entries) ?? 0;
-    const before = entries.slice(0, cursor).filter(({ node }) => node === B);
+  test('B is held in the middle of the sync of its vote', () => {
+    const before = resultOfRun(realLog, HOLDING).entries.filter(({ node }) => node === B);
     expect(before.at(-1)?.event).toMatchObject({ type: 'file.sync' });
     expect(before.some(({ event }) => event.type === 'raft.vote' && !event.pre)).toBe(true);
     expect(before.some(({ event }) => event.type === 'raft.persisted')).toBe(false);
@@ -143,14 +143,39 @@ test('a violation names servers by letter', () => {
 });
 
 describe('the narration', () => {
-  test('of the suggested press tells why the lost vote is harmless', () => {
-    expect(sentencesOf(realLog, crash('nothing'))).toMatchInlineSnapshot(`
+  test('of the suggested press follows the vote to the disk, and then to A', () => {
+    expect(sentencesOf(realLog, ask)).toMatchInlineSnapshot(`
       [
-        "B loses power before the sync finishes, so its vote for A is lost.",
-        "The disk has no record of that vote, so after a restart B could vote again in term 1.",
-        "Losing the vote is safe only because B never sent it. A won with C’s vote.",
+        "When A’s request arrives, B votes for A. While that vote is volatile, B holds back its response.",
+        "B syncs the vote, which is durable only once it is on the disk.",
+        "Only now does B send the vote to A.",
+        "B’s vote for A is on its disk, so even after a crash B can’t vote for another candidate in term 1.",
       ]
     `);
+  });
+
+  test('of a crash at any moment tells what the restart then finds', () => {
+    const whole = run(realLog, scriptOf(realLog));
+    const { entries } = whole;
+    const opening = realLog.poster?.(entries) ?? 0;
+    const fates = new Set<string>();
+    for (const { index, timeTicks } of entries.slice(opening, opening + 50)) {
+      if (timeTicks === entries[index + 1]?.timeTicks) continue;
+      const actions = actionsAt(whole, index + 1, crash('nothing'), realLog.shorten);
+      const told = captionFor(realLog, { given: actions.slice(0, -1), play: actions.slice(-1) });
+      const down = resultOfRun(realLog, actions).state.nodes[B - 1]!;
+      const after = resultOfRun(realLog, [...actions, { ...restart, until: 'started' }]);
+      const { vote, term, saved } = after.state.nodes[B - 1]!;
+      const hasSent = after.entries.some(
+        ({ node, event }) => node === B && event.type === 'net.send' && event.name === 'vote-reply',
+      );
+      expect(down.saved).toEqual({ vote, term, lastIndex: saved.lastIndex });
+      expect(hasSent).toBe(vote === A);
+      const fate = vote ? 'is on its disk' : down.vote ? 'vote is lost' : 'holds no vote';
+      expect(told).toContain(fate);
+      fates.add(fate);
+    }
+    expect(fates.size).toBe(3);
   });
 
   test('stops the step in which B sends its vote while the vote is in flight', () => {
@@ -166,7 +191,7 @@ describe('the narration', () => {
   });
 
   test('tells that a stored vote survives a crash', () => {
-    expect(sentencesOf(realLog, finishSync, crash('nothing')).at(-1)).toMatchInlineSnapshot(
+    expect(sentencesOf(realLog, ask, crash('nothing')).at(-1)).toMatchInlineSnapshot(
       `"B’s vote for A is on its disk, so even after a crash B can’t vote for another candidate in term 1."`,
     );
   });
