@@ -4,7 +4,14 @@ import { expect, type Locator, type Page, test } from '@playwright/test';
 import { CHANGE, CRASH } from '../../../src/chapters/operation/change-streams/scenario.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { REFERRALS } from '../../../src/site/referrals.ts';
-import { captionOf, type Hooked, moment, press, toTheEnd } from '../../support/browser/figure.ts';
+import {
+  captionOf,
+  type Hooked,
+  moment,
+  press,
+  startFigure,
+  toTheEnd,
+} from '../../support/browser/figure.ts';
 import { start, watchForTrouble } from '../../support/browser/pages.ts';
 import { mentioning } from '../../support/captions.ts';
 
@@ -27,6 +34,7 @@ const PAGES: Record<string, string> = {
   'stale-statistics': 'sql/planner',
   'heap-page': 'sql/vacuum',
   'real-log': 'distribution/real-log',
+  'figure-eight': 'distribution/replication',
   snapshots: 'distribution/snapshots',
   twins: 'operation/simulation',
   crowd: 'transactions/retries',
@@ -71,8 +79,8 @@ for (const [id, referrals] of Object.entries(REFERRALS))
     hasTouch,
   }) => {
     const trouble = watchForTrouble(page);
-    const figure = await open(page, PAGES[id] as string);
-    await expect(figure).toHaveAttribute('data-figure', id);
+    await page.goto(`${PAGES[id]}/`);
+    const figure = await startFigure(page, id);
     const heightPx = await heightOf(figure);
     for (const [selector, referral] of Object.entries(referrals)) {
       const object = objectIn(figure, selector);

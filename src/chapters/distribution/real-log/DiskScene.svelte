@@ -48,18 +48,15 @@ const isVoting = $derived(
 const isDown = $derived(voter.machine === 'down');
 const inMemory = $derived(recordsOf({ ...voter, lastIndex: voter.log.entries.length }));
 const onDisk = $derived(recordsOf(voter.saved));
+const unsynced = $derived(inMemory.map((text, at) => (text === onDisk[at] ? '' : text)));
 /** The progress of the power cut, in which the volatile records fall. */
 const fall = $derived(isDown ? (between?.progress ?? 1) : 0);
 /** The progress of the latest sync or recovery, which a crash stops. */
 const progress = $derived.by(() => {
   const own = player.entries.filter(({ node }) => node === B);
-  const cause = own.findLast(
-    ({ index, event }) => index < player.cursor && CAUSES.includes(event.type),
-  );
-  const fromTicks = cause?.timeTicks ?? 0;
-  const end = own.find(
-    ({ timeTicks, event }) => timeTicks > fromTicks && event.type === 'file.durable',
-  );
+  const past = own.filter(({ index }) => index < player.cursor);
+  const fromTicks = past.findLast(({ event }) => CAUSES.includes(event.type))?.timeTicks ?? 0;
+  const end = own.find((one) => one.timeTicks > fromTicks && one.event.type === 'file.durable');
   const toTicks = Math.min(end?.timeTicks ?? Infinity, fromTicks + SYNC_TICKS_MAX);
   return progressOf(fromTicks, toTicks, isDown ? (voter.spans.at(-1)?.fromTicks ?? 0) : nowTicks);
 });
@@ -71,16 +68,19 @@ function recordsOf({ term, vote, lastIndex }: SavedView): string[] {
 }
 </script>
 
-<!-- `shift` is the distance from the record's place, in units of that from the memory to the disk. -->
-{#snippet record(text: string, at: number, concept: string, shift = 0)}
-  <p
-    class="record shape"
-    data-concept={concept}
-    style:grid-area={at ? `2 / ${at}` : '1 / 1 / 2 / 3'}
-    style:--shift={shift}
-  >
-    <b>{text}</b>
-  </p>
+<!-- `shift` is the distance from the records' places, in units of that from the memory to the disk. -->
+{#snippet records(texts: readonly string[], concept: string, shift = 0)}
+  {#each texts as text, at (at)}
+    {const area = $derived(at === 0 ? '1 / 1 / 2 / 3' : `2 / ${at}`)}
+    {#if text}<p
+        class="record shape"
+        data-concept={concept}
+        style:grid-area={area}
+        style:--shift={shift}
+      >
+        <b>{text}</b>
+      </p>{/if}
+  {/each}
 {/snippet}
 
 <div class="voter ui-narrow">
@@ -90,30 +90,21 @@ function recordsOf({ term, vote, lastIndex }: SavedView): string[] {
         <div class="inside" style:--fall={fall}>
           <Medium kind="memory" isOff={isDown}>
             {#if isRecovering(voter)}
-              {#each onDisk as text, at (at)}{@render record(
-                  text,
-                  at,
-                  'volatile',
-                  1 - progress,
-                )}{/each}
+              {@render records(onDisk, 'volatile', 1 - progress)}
             {:else}
-              {#each inMemory as text, at (at)}{@render record(text, at, 'volatile')}{/each}
+              {@render records(inMemory, 'volatile')}
               <p class="leader">leader: {voter.leader ? letterOf(voter.leader) : 'unknown'}</p>
             {/if}
           </Medium>
           <b>{held ? 'sync →' : isRecovering(voter) ? '← read' : ''}</b>
           <Medium kind="disk">
-            {#each onDisk as text, at (at)}{@render record(text, at, 'durable')}{/each}
-            {#each isRecovering(voter) ? [] : inMemory as text, at (at)}
-              {#if text !== onDisk[at]}
-                {@render record(
-                  text,
-                  at,
-                  isDown ? 'lost' : 'volatile',
-                  (progress - 1) * (1 - fall) - fall / 2,
-                )}
-              {/if}
-            {/each}
+            {@render records(onDisk, 'durable')}
+            {#if isDown}{@render records(unsynced, 'lost', (progress - 1) * (1 - fall) - fall / 2)}
+            {:else if !isRecovering(voter)}{@render records(
+                unsynced,
+                'volatile',
+                progress - 1,
+              )}{/if}
           </Medium>
         </div>
       {:else}

@@ -15,29 +15,20 @@ import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import DiskScene from './DiskScene.svelte';
 import { voterIn } from './story.ts';
 
+const DELIVER = { label: 'Deliver the request', action: ask };
+const FINISH = { label: 'Finish the sync', action: finishSync };
+
 const player = new Player(realLog);
 
 function buttonsOf(state: ClusterState): Button<ClusterAction>[] {
   const voter = voterIn(state);
   const fault: Button<ClusterAction> =
     voter.machine === 'down' ? { action: restart } : { action: crash, kind: 'fault' };
-  if (voter.machine === 'up' && voter.boots === 1 && !voter.saved.vote)
-    return [
-      voter.vote
-        ? { label: 'Finish the sync', action: finishSync }
-        : { label: 'Deliver the request', action: ask },
-      fault,
-    ];
+  const isUp = voter.machine === 'up';
+  if (isUp && voter.boots === 1 && !voter.saved.vote) return [voter.vote ? FINISH : DELIVER, fault];
   const action = () => player.actInstead([...HOLDING, crash]);
-  return [
-    fault,
-    {
-      label: 'Crash B during the sync',
-      action,
-      isSuggested: voter.boots > 1 && voter.machine === 'up',
-      isManual: true,
-    },
-  ];
+  const isSuggested = isUp && voter.boots > 1;
+  return [fault, { label: 'Crash B during the sync', action, isSuggested, isManual: true }];
 }
 </script>
 

@@ -106,7 +106,7 @@ function voterStep(entry: Recorded<WorldEvent>, passage: ClusterPassage): StepDr
   };
 }
 
-function resultOf({ after }: ClusterPassage): StepDraft {
+function resultOf({ action, after }: ClusterPassage): StepDraft {
   const voter = voterIn(after);
   const { vote, term } = voter.saved;
   const disk = (caption: string) => ({ caption, focus: 'disk', code: 'summary' });
@@ -115,10 +115,14 @@ function resultOf({ after }: ClusterPassage): StepDraft {
     return disk(
       `B’s vote is lost, so B could vote again in term ${voter.term}. That is safe only because B never sent it.`,
     );
+  if (!vote) return disk('B’s disk holds no vote, and B never sends a vote that it hasn’t stored.');
+  if (action.do === 'run')
+    return disk(
+      `B sends its vote only after storing it, so no crash can make B vote twice in term ${term}.`,
+    );
+  const place = action.do === 'restart' ? 'has come back from' : 'is on';
   return disk(
-    vote
-      ? `B’s vote for ${letterOf(vote)} is on its disk, so even after a crash B can’t vote for another candidate in term ${term}.`
-      : 'B’s disk holds no vote, and B never sends a vote that it hasn’t stored.',
+    `B’s vote for ${letterOf(vote)} ${place} its disk, so B can’t vote for another candidate in term ${term}.`,
   );
 }
 

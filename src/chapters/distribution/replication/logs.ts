@@ -143,9 +143,8 @@ function logStep(entry: Recorded<WorldEvent>, passage: ClusterPassage): StepDraf
 function electionStep(at: Recorded<WorldEvent>, passage: ClusterPassage, index: number): StepDraft {
   const name = letterOf(at.node);
   const crashed = passage.find('node.crash')?.node;
-  const hasRestarted = passage.find('node.start', ({ node }) => node === at.node);
   const subject = crashed ? `${letterOf(crashed)} crashes, and ${name}` : name;
-  const start = hasRestarted ? `${name} restarts, and` : subject;
+  const start = crashed === at.node ? `${name} restarts, and` : subject;
   const { term, votes = [] } = passage.stateAfter(at).terms.at(-1) ?? {};
   const voters = votes.flatMap(([from, to]) => (to === at.node && from !== to ? [from] : []));
   return {
@@ -209,7 +208,7 @@ function fateOfOld(passage: ClusterPassage): StepDraft {
   }
   if (holders.length >= majority(ALL.length)) {
     const caption = sentence`A knows that ${OLD} is on ${names}, a majority. But the entry is from an earlier term, so A doesn’t commit it.`;
-    return { phrase: 'C confirms the third copy', caption, focus: ['tally', ...focus] };
+    return { phrase: 'C confirms the third copy', caption, focus };
   }
   const caption =
     rivals.length > 0

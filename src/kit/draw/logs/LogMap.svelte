@@ -63,14 +63,16 @@ const selectedNode = $derived(selected?.kind === 'node' ? nodeOf(now, selected.i
 const peers = $derived(selectedNode?.peers ?? []);
 const columns = $derived(columnsOf(now, columnCount));
 const parcels = $derived(parcelsOf(now).filter(({ message }) => isDrawn(message)));
+const cardWidth = $derived(columnCount ? '1fr' : 'var(--card-width)');
 /** The last track has room for a discarded entry or a next index. */
 const tracks = $derived([
-  ...columns.map(({ isWide }) => (isWide ? 'minmax(2.75rem, var(--card-width))' : '2.5rem')),
+  ...columns.map(({ isWide }) =>
+    isWide || columnCount ? `minmax(2.75rem, ${cardWidth})` : '2.5rem',
+  ),
   nodes.some((node) => recentlyDiscarded(now, node).length > 0)
     ? '4.25rem'
     : `${peers.length > 0 ? 1.5 : 0.25}rem`,
 ]);
-const filling = $derived(`repeat(${columns.length}, minmax(2.75rem, 1fr)) 4.25rem`);
 
 const progressOn = (id: number) => peers.find(({ peer }) => peer === id);
 
@@ -162,7 +164,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (long logs scroll, by keys too) -->
     <div class="logs" role="group" aria-label="Logs" tabindex="0" onkeydowncapture={keepArrows}>
-      <div style:--columns={columnCount ? filling : tracks.join(' ')}>
+      <div style:--columns={tracks.join(' ')}>
         <p class="heading indexes" aria-hidden="true">
           {#each columns as { index } (index)}<span>{index}</span>{/each}
         </p>
@@ -386,6 +388,11 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
 .indexes {
   display: grid;
   grid-template-columns: var(--columns);
+}
+
+/* The columns narrow gradually when a discarded entry needs room. */
+.logs :global(:is(.indexes, .log)) {
+  transition: grid-template-columns var(--motion-step) var(--motion-ease);
 }
 
 .applied {

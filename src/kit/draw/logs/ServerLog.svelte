@@ -43,6 +43,9 @@ const terms = $derived([
   ...termsOf(entries.filter(({ index }) => index <= log.commitIndex)),
   ...termsOf(entries.filter(({ index }) => index > log.commitIndex)),
 ]);
+const { parcels = [], nowTicks = 0 } = $derived(large ?? {});
+/** At the end of a step, no traveling entry covers the logs. */
+const arriving = $derived(isAnimated || nowTicks > now.nowTicks ? parcels : []);
 const discarded = $derived(recentlyDiscarded(now, node));
 const lost = $derived(mainEntry(discarded));
 const verdict = $derived(recentVerdict(node, now.nowTicks));
@@ -111,9 +114,8 @@ function slideIn(cell: HTMLElement): void {
       {@render card(entry, entry.persisted ? undefined : 'volatile')}
     </span>
   {/each}
-  {#each large?.parcels ?? [] as parcel (parcel.message.id)}
+  {#each arriving as parcel (parcel.message.id)}
     {const { message, entry, lostAtTicks } = $derived(parcel)}
-    {const nowTicks = $derived(large?.nowTicks ?? 0)}
     {const isInFlight = $derived(message.sentAtTicks < nowTicks && nowTicks < lostAtTicks)}
     {#if entry && message.to === id && isInFlight && entryAt(log, entry.index)?.term !== entry.term}
       <span

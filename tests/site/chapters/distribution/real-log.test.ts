@@ -149,7 +149,7 @@ describe('the narration', () => {
         "When A’s request arrives, B votes for A. While that vote is volatile, B holds back its response.",
         "B syncs the vote, which is durable only once it is on the disk.",
         "Only now does B send the vote to A.",
-        "B’s vote for A is on its disk, so even after a crash B can’t vote for another candidate in term 1.",
+        "B sends its vote only after storing it, so no crash can make B vote twice in term 1.",
       ]
     `);
   });
@@ -192,7 +192,7 @@ describe('the narration', () => {
 
   test('tells that a stored vote survives a crash', () => {
     expect(sentencesOf(realLog, ask, crash('nothing')).at(-1)).toMatchInlineSnapshot(
-      `"B’s vote for A is on its disk, so even after a crash B can’t vote for another candidate in term 1."`,
+      `"B’s vote for A is on its disk, so B can’t vote for another candidate in term 1."`,
     );
   });
 });
