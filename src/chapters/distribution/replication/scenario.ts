@@ -28,7 +28,7 @@ export const replication = clusterScenario({
     'C is the leader, and D and E have slow disks. Press “Put x = 1” to see how many copies the client waits for, or select a server.',
 });
 
-export const stage = (name: keyof typeof STAGES, forMs = 0): ClusterAction => ({
+const stage = (name: keyof typeof STAGES, forMs = 0): ClusterAction => ({
   do: 'stage',
   stage: name,
   forTicks: ms(forMs),
