@@ -31,8 +31,8 @@ const copies = RUNS.map(({ copies, before, after, acceptsWrites }) => {
 const terms = OLD_TERM_RUNS.map(({ checksTerm, isCommitted, before, after }) => ({
   stop: checksTerm ? 'on' : 'off',
   answer: isCommitted
-    ? 'Without the check, V commits and applies x=old. Z then overwrites a committed entry.'
-    : 'With the check, V waits. Z overwrites an entry that no server has applied.',
+    ? 'Without the check, V commits x=old. Z then overwrites a committed entry.'
+    : 'With the check, V waits. Z overwrites an entry that was never committed.',
   outcomes: { 'Z erases': outcome(isCommitted ? 'a commit' : 'no commit', !isCommitted) },
   concept: isCommitted ? 'committed' : 'durable',
   moments: {

@@ -43,7 +43,7 @@ const terms = $derived([
   ...termsOf(entries.filter(({ index }) => index <= log.commitIndex)),
   ...termsOf(entries.filter(({ index }) => index > log.commitIndex)),
 ]);
-const { parcels = [], nowTicks = 0 } = $derived(large ?? {});
+const { parcels, nowTicks } = $derived(large ?? { parcels: [], nowTicks: 0 });
 /** At the end of a step, no traveling entry covers the logs. */
 const arriving = $derived(isAnimated || nowTicks > now.nowTicks ? parcels : []);
 const discarded = $derived(recentlyDiscarded(now, node));
