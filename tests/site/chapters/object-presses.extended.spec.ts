@@ -51,8 +51,7 @@ const ACTIONS: readonly (readonly [string, string, object])[] = [
   ['tree/block-cache', '.block > [data-action*="040"]', { do: 'get', key: 'order 040' }],
   ['tree/pages', '[data-part="key-63"]', { do: 'find', key: 63 }],
   ['tree/memtable', '.card:has-text("lobster")', { do: 'get', key: 'lobster' }],
-  ['distribution/ranges', '.servers > div', { do: 'move', to: 11 }],
-  ['distribution/ranges', 'span:text-is("hen")', { do: 'read', key: 'hen' }],
+  ['distribution/ranges', '.tile:has-text("hen")', { do: 'read', key: 'hen' }],
   ['sql/indexes', '.cells > :nth-child(2)', { do: 'choose', customer: 15 }],
   ['sql/migrations', '[data-part="order-6 read"]', { do: 'race', id: 6 }],
   ['operation/change-streams', '[data-part="application"]', CRASH],
@@ -84,9 +83,7 @@ for (const [id, referrals] of Object.entries(REFERRALS))
     const heightPx = await heightOf(figure);
     for (const [selector, referral] of Object.entries(referrals)) {
       const object = objectIn(figure, selector);
-      // A drag from one server to another is a click on their row.
-      if (id === 'ranges') await object.dispatchEvent('click');
-      else await press(object, hasTouch);
+      await press(object, hasTouch);
       await expect(captionOf(figure)).toHaveText(captionText(referral));
       expect(await heightOf(figure)).toBe(heightPx);
       for (const link of await captionOf(figure).getByRole('link').all()) {

@@ -3,7 +3,7 @@
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { readsOldValue, SOLUTION } from './check.ts';
-import RoutingStage from './RoutingStage.svelte';
+import MoveStage from './MoveStage.svelte';
 import { unchecked } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
@@ -30,6 +30,6 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   {children}
 >
   {#snippet stage(player)}
-    <RoutingStage state={player.state} />
+    <MoveStage {player} />
   {/snippet}
 </FigureExercise>

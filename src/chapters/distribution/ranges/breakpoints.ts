@@ -1,7 +1,9 @@
-// The code behind a read with a stale range map.
+// The code behind a move, and behind a read with a stale range map.
 
 import { type Breakpoints, labeled, server } from '../../../kit/code/breakpoint.ts';
 import database from '../../../kit/events/breakpoints/database.ts';
+
+const VALUE = labeled('value', 'parseInt(text(value))');
 
 export default {
   'client.moved': {
@@ -27,10 +29,21 @@ export default {
     path: 'engine/distributed/storage/reads.ts',
     symbol: 'Reads.#get',
     line: 'store.get(',
-    values: ['key', labeled('value', 'parseInt(text(value))')],
+    values: ['key', VALUE],
   },
-  'map.change': [
-    { ...database['database.join'], for: { change: 'join' } },
-    database['database.serve'],
-  ],
+  'range.write': {
+    path: 'engine/distributed/storage/apply-writes.ts',
+    symbol: 'applyWrites',
+    line: 'into.put(userKey(key), value)',
+    note: 'Each server in the map applies the write, including one that is still joining.',
+    values: ['key', VALUE],
+  },
+  'range.copy': {
+    path: 'engine/distributed/storage/replica-fetcher.ts',
+    symbol: 'ReplicaFetcher.#writePage',
+    line: 'this.#writtenTo =',
+    note: 'The joining server stores a page of the range, and then the writes that came meanwhile.',
+    values: [labeled('joined at version', 'replica.joined'), labeled('bytes', 'entries.length')],
+  },
+  'map.switch': database['database.serve'],
 } satisfies Breakpoints;

@@ -3,7 +3,7 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import { holderIn, type RangesState } from './projection.ts';
+import { ownerOf, type RangesState } from './projection.ts';
 import { unchecked } from './scenario.ts';
 import type { RangesAction, RangesEvent } from './world.ts';
 
@@ -17,7 +17,7 @@ export function readsOldValue({
     );
   if (entries.at(-1)?.event.type !== 'client.read')
     return undecided('Client k has to read to see a value.');
-  const isFromOwner = state.requests.at(-1)?.node === holderIn(state.ranges);
+  const isFromOwner = state.requests.at(-1)?.node === ownerOf(state);
   return isFromOwner
     ? incorrect(
         'Client k got the latest value, because it read from the server that owns the range.',

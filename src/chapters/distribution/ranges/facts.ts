@@ -8,6 +8,7 @@ import type { MovingAction } from './moving/world.ts';
 
 export const READ = { do: 'read' } as const;
 export const MOVE = { do: 'move', to: 12 } as const;
+export const BUSY_MOVE = { ...MOVE, hasTraffic: true } as const;
 
 export const SPLIT_AT_EEL = { do: 'split', key: 'eel' } as const;
 export const AFTER_SPLIT: readonly MovingAction[] = [...moving.script, SPLIT_AT_EEL];

@@ -5,12 +5,13 @@ import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts'
 import { scriptOf } from '../../../kit/play/history.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { AFTER_SPLIT, READ } from './facts.ts';
+import { AFTER_SPLIT, MOVE, READ } from './facts.ts';
 import { moving } from './moving/scenario.ts';
 import { ranges } from './scenario.ts';
 
 const { history, state } = resultOfRun(ranges, [
   ...ranges.script,
+  MOVE,
   { do: 'write' },
   { do: 'move', to: 11 },
   READ,

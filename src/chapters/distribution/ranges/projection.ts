@@ -1,71 +1,88 @@
-// The state of the ranges figures: the range map, the client's cached copy of it, and its last read.
+// The state of the ranges figures: the range map, client k's cached copy of it, the servers' data,
+// and the latest read or write.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import { type KeyRange, rangeAt } from '../../../kit/worlds/database/key-range.ts';
-import { KEY, type RangesEvent } from './world.ts';
+import { KEY, rangeOf } from './keys.ts';
+import type { RangesEvent, Stores } from './world.ts';
 
-/** A request by the reading client, and its response. */
+/** A request by client k, and its response. */
 export interface ClientRequest {
   /** The recipient. Undefined for the coordinator. */
-  readonly node: number | undefined;
-  readonly response: 'moved' | 'value' | 'map' | undefined;
+  readonly node?: number;
+  readonly response?: 'moved' | 'value' | 'map';
 }
 
 export interface RangesState {
-  readonly ranges: readonly KeyRange[];
-  /** The reading client's cached range map. */
-  readonly cached: readonly KeyRange[];
-  /** The key of its last read. */
+  /** The owner of each range in the coordinator's map, and in the cache, which has 0 for none. */
+  readonly owners: readonly number[];
+  readonly cached: readonly number[];
+  /** The server that is copying the range of a key. */
+  readonly joining: { readonly key: string; readonly node: number } | undefined;
+  readonly stores: Stores;
+  /** The key of the latest read, write or move. */
   readonly key: string;
-  /** The requests of its last read, in order. */
+  /** The requests of the latest read, in order, and its result. */
   readonly requests: readonly ClientRequest[];
-  /** The result of its last read. */
   readonly read: { readonly value: number | null; readonly isOld: boolean } | undefined;
-  /** The most recently written value. */
-  readonly value: number;
+  /** The latest write, and the servers that have received it. */
+  readonly write: { readonly value: number; readonly nodes: readonly number[] } | undefined;
 }
 
-/** Returns the server that serves the key, or 0 if there is no map yet. */
-export function holderIn(ranges: readonly KeyRange[], key = KEY): number {
-  return rangeAt(ranges, key)?.copies.find(({ serves }) => serves)?.node ?? 0;
-}
+/** A read or a write is cleared by the next, so that it is never drawn beside a later value. */
+const IDLE = { requests: [], read: undefined, write: undefined } as const;
 
-/** Returns the server that is copying the key's range, if there is one. */
-export function joiningIn(ranges: readonly KeyRange[]): number | undefined {
-  return rangeAt(ranges, KEY)?.copies.find(({ serves }) => !serves)?.node;
-}
+export const INITIAL: RangesState = {
+  ...IDLE,
+  owners: [],
+  cached: [0, 0, 0],
+  joining: undefined,
+  stores: {},
+  key: KEY,
+};
 
-/** A read is cleared by the next change, so that it is never drawn next to a later map or value. */
-const NO_READ = { key: KEY, requests: [], read: undefined } as const;
+export function ownerOf({ owners, key: latest }: RangesState, key = latest): number {
+  return owners[rangeOf(key)] ?? 0;
+}
 
 export function project(state: RangesState, { event }: Recorded<RangesEvent>): RangesState {
   switch (event.type) {
     case 'map.begin':
-      return { ...state, ranges: event.ranges, value: event.value };
-    case 'map.change':
-      return { ...state, ...NO_READ, ranges: event.ranges };
+      return { ...state, owners: event.owners, stores: event.stores };
+    case 'map.join':
+      return { ...state, ...IDLE, key: event.key, joining: event };
+    case 'range.copy':
+      return { ...state, stores: event.stores };
+    case 'map.switch': {
+      const owners = state.owners.with(rangeOf(event.key), event.node);
+      return { ...state, ...(isIdle(state) && IDLE), owners, joining: undefined };
+    }
     case 'client.begin':
-      return { ...state, ...NO_READ, key: event.key ?? KEY };
+      return { ...state, ...IDLE, key: event.key };
     case 'client.ask':
-      return { ...state, requests: [...state.requests, { node: event.node, response: undefined }] };
+      return { ...state, requests: [...state.requests, { node: event.node }] };
+    case 'client.locate':
+      return { ...state, requests: [...state.requests, {}] };
     case 'client.moved':
-      return withResponse(state, 'moved');
+      return respond(state, 'moved');
     case 'client.learn':
       return {
-        ...state,
-        cached: event.known,
-        requests: [...state.requests, { node: undefined, response: 'map' }],
+        ...respond(state, 'map'),
+        cached: state.cached.with(rangeOf(state.key), event.node),
       };
     case 'client.read':
-      return { ...withResponse(state, 'value'), read: { value: event.value, isOld: event.isOld } };
+      return { ...respond(state, 'value'), read: { value: event.value, isOld: event.isOld } };
     case 'client.write':
-      return { ...state, ...NO_READ, value: event.value };
+      return { ...state, ...IDLE, key: event.key, write: { value: event.value, nodes: [] } };
+    case 'range.write':
+      return { ...state, stores: event.stores, write: { ...state.write!, nodes: event.nodes } };
   }
 }
 
-function withResponse(state: RangesState, response: ClientRequest['response']): RangesState {
-  const requests = state.requests.map((one, i) =>
-    i === state.requests.length - 1 ? { ...one, response } : one,
-  );
-  return { ...state, requests };
+/** Reports whether the latest read or write has finished. */
+function isIdle({ read, write }: RangesState): boolean {
+  return read !== undefined || !!write?.nodes.length;
+}
+
+function respond(state: RangesState, response: 'moved' | 'value' | 'map'): RangesState {
+  return { ...state, requests: state.requests.with(-1, { ...state.requests.at(-1), response }) };
 }

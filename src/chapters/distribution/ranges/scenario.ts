@@ -1,26 +1,29 @@
-// Scenario: a range moves, and a client with a stale map sends a read to the previous server.
+// Scenarios: a range moves while clients use it, on servers with and without the ownership check.
 
-import { matching, oneOf, optional } from '../../../kit/play/action-schema.ts';
+import { boolean, integer, matching, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
 import { letterOf } from '../../../kit/worlds/nodes.ts';
-import { holderIn, joiningIn, project, type RangesState } from './projection.ts';
+import { existingKey, KEY, KEYS, rangeName } from './keys.ts';
+import { INITIAL, ownerOf, project, type RangesState } from './projection.ts';
 import { narrate, RANGES_EVENTS } from './story.ts';
-import { KEY, type RangesAction, type RangesEvent, RangesWorld } from './world.ts';
+import { type RangesAction, type RangesEvent, RangesWorld } from './world.ts';
 
 export const KEY_LENGTH_MAX = 8;
 
 type RangesScenario = Scenario<RangesWorld, RangesAction, RangesState, RangesEvent>;
 
-interface Options extends Pick<RangesScenario, 'id' | 'script' | 'opening' | 'prompt'> {
-  /** If false, servers skip the ownership check, and a second client can write. */
+interface Options
+  extends Pick<RangesScenario, 'id' | 'script' | 'setupCount' | 'opening' | 'prompt'> {
+  /** If false, servers skip the ownership check, and the reader supplies the traffic. */
   readonly checksMap: boolean;
 }
 
 function rangesScenario({ checksMap, ...rest }: Options): RangesScenario {
+  const key = optional(oneOf(KEYS));
   return defineScenario({
     ...rest,
+    version: 2,
     create: (context) => new RangesWorld(context, checksMap),
     setUp: (world) => world.setUp(),
     actions: {
@@ -28,34 +31,47 @@ function rangesScenario({ checksMap, ...rest }: Options): RangesScenario {
         label: ({ key = KEY }) => `Client k reads ${key}`,
         fields: { key: optional(matching(new RegExp(`^[ -~]{1,${KEY_LENGTH_MAX}}$`))) },
       },
-      write: `Client m writes ${KEY}`,
+      write: { label: ({ key = KEY }) => `Client m writes ${key}`, fields: { key } },
       move: {
-        label: ({ to }) => `Move ${KEY} to ${letterOf(to)}`,
-        fields: { to: oneOf(STORAGE) },
+        label: ({ key = KEY, to }) => `Move ${rangeName(key)} to ${letterOf(to)}`,
+        fields: {
+          key,
+          to: oneOf(STORAGE),
+          hasTraffic: optional(boolean),
+          events: optional(integer(1)),
+        },
       },
     },
-    initial: { ranges: [], cached: [], key: KEY, requests: [], read: undefined, value: 0 },
+    shorten: (action, events) => (action.do === 'move' ? { ...action, events } : undefined),
+    atOnce: (action) => action.do !== 'move',
+    keepsPace: (action) => action.do === 'move',
+    initial: INITIAL,
     project,
     narrate,
     prologue: () => [{ caption: rest.opening, code: 'summary' }],
     events: RANGES_EVENTS,
-    buttons: ({ ranges, cached }) => [
-      { action: { do: 'read' } },
-      ...(checksMap ? [] : [{ action: { do: 'write' } } as const]),
-      {
-        action: { do: 'move', to: nextOf(holderIn(ranges)) },
-        isSuggested: holderIn(cached) === holderIn(ranges) && !joiningIn(ranges),
-      },
-    ],
+    buttons(state) {
+      const key = existingKey(state.key);
+      const { joining } = state;
+      const to = joining?.node ?? nextOf(ownerOf(state));
+      const move = {
+        label: joining && 'Finish the move',
+        action: { do: 'move', key: joining?.key ?? key, to, hasTraffic: checksMap },
+      } as const;
+      const read = { action: { do: 'read', key } } as const;
+      return checksMap ? [move, read] : [read, { action: { do: 'write', key } }, move];
+    },
   });
 }
 
-/** Starts after the client has read once and the range has moved. */
+/** Starts after client k has cached the location of every range. */
 export const ranges = rangesScenario({
   id: 'ranges',
-  script: [{ do: 'read' }, { do: 'move', to: 12 }],
+  script: ['hen', 'eel', KEY].map((key) => ({ do: 'read', key })),
+  setupCount: 3,
   opening: 'Nine keys are divided into three ranges on three servers.',
-  prompt: sentence`The keys from ${code('ant')} to ${code(KEY)} have just moved from S1 to S2, but client k was not told. Let the client read ${code(KEY)}, or any other key.`,
+  prompt:
+    'Client k reads from S1, and has cached the range map. Move a range to an empty place, and press any key to read it meanwhile.',
   checksMap: true,
 });
 

@@ -1,85 +1,122 @@
-// The sentences of the ranges figures.
+// The steps and sentences of the ranges figures. Each message is a leg of its step.
 
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
-import { endOfDraft, keySteps, type Passage, type StepDrafts } from '../../../kit/play/steps.ts';
-import { keysText, rangeAt } from '../../../kit/worlds/database/key-range.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import { holderIn, joiningIn, type RangesState } from './projection.ts';
-import { KEY, type RangesAction, type RangesEvent } from './world.ts';
+import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
+import { KEY, rangeName, rangeOf } from './keys.ts';
+import { ownerOf, type RangesState } from './projection.ts';
+import type { RangesAction, RangesEvent } from './world.ts';
 
-/** The time for which a request is drawn before its response replaces it. */
-const REQUEST_MS = 800;
+type RangesPassage = Passage<RangesAction, RangesState, RangesEvent>;
 
-const NAMES: Readonly<Record<string, string>> = {
-  'client.moved': 'Ask',
-  'client.learn': 'Locate',
-  'client.read': 'Read',
-  join: 'Copy',
-  serve: 'Switch',
-};
+/** The time for one message, for one leg of the copy, and for the shortest step. */
+const LEG_MS = 950;
+const COPY_LEG_MS = 1400;
+const STEP_MS_MIN = 2000;
 
-/** Each response and each change is a step. The requests play before their responses. */
-export function narrate(passage: Passage<RangesAction, RangesState, RangesEvent>): StepDrafts {
-  const steps = keySteps(passage, (entry) => {
-    const { event } = entry;
-    if (event.type === 'client.begin' || event.type === 'client.ask') return undefined;
-    const name = NAMES[event.type === 'map.change' ? event.change : event.type];
-    return passage.stepAt(entry, focusOf(event, passage.stateAfter(entry)), name);
-  });
-  const from = passage.find('client.begin') && passage.entries[1];
-  const ends = [
-    from?.index ?? passage.first,
-    ...steps.map((step) => endOfDraft(step) ?? passage.end),
-  ];
-  if (steps.length > 0)
-    return steps.map((step, i) => ({
-      ...step,
-      from,
-      motionMs: (ends[i + 1]! - ends[i]! - 1) * REQUEST_MS,
-    }));
-  const holder = holderIn(passage.after.ranges);
-  return [
-    { caption: `${letterOf(holder)} already owns the range.`, focus: 'range', code: 'nothing' },
-  ];
+export function narrate(passage: RangesPassage): StepDrafts {
+  const steps: StepDraft[] = [];
+  let legs: Recorded<RangesEvent>[] = [];
+  for (const entry of passage.entries) {
+    if (entry.event.type !== 'client.begin' && entry.event.type !== 'map.join') legs.push(entry);
+    const step = stepEndingAt(entry, passage);
+    if (!step) continue;
+    const legMs = step.name === 'Copy' ? COPY_LEG_MS : LEG_MS;
+    const motionMs = Math.max(legs.length * legMs, STEP_MS_MIN);
+    steps.push({ caption: passage.describe(entry), at: entry, legs, motionMs, ...step });
+    if (!step.isDetail) legs = [];
+  }
+  if (steps.length > 0) return steps;
+  const { key = KEY } = passage.action;
+  const caption = `${letterOf(ownerOf(passage.after, key))} already owns ${rangeName(key)}.`;
+  return [{ caption, focus: `owned-${rangeOf(key)}`, code: 'nothing' }];
 }
 
-function focusOf(event: RangesEvent, { requests }: RangesState): string[] {
-  if (event.type === 'client.learn') return ['node-1', 'client'];
-  if (event.type === 'map.change') return [event.change === 'join' ? 'copy' : 'range'];
-  return [`node-${'node' in event ? event.node : requests.at(-1)?.node}`];
+/** Returns the phrase, the name and the focus of the step that an event ends, if it ends one. */
+function stepEndingAt(
+  entry: Recorded<RangesEvent>,
+  passage: RangesPassage,
+): Partial<StepDraft> | undefined {
+  const { event } = entry;
+  const { joining, requests, key, ...state } = passage.stateBefore(entry);
+  const range = rangeOf(key);
+  const next = passage.entries[entry.index + 1 - passage.first]?.event.type;
+  const copy = joining && {
+    name: 'Copy',
+    phrase: `${letterOf(joining.node)} copies while ${letterOf(state.owners[rangeOf(joining.key)]!)} still serves`,
+  };
+  switch (event.type) {
+    case 'range.copy':
+      return { ...copy, focus: 'copy', isDetail: next === 'client.begin' };
+    case 'range.write': {
+      const phrase = `A new write reaches ${event.nodes.length > 1 ? 'both servers' : 'the owner'}`;
+      return { name: 'Write', phrase, focus: event.nodes.map((node) => `slot-${node}-${range}`) };
+    }
+    case 'map.switch': {
+      const moved = rangeOf(event.key);
+      const phrase = `The map switches to ${letterOf(event.node)}`;
+      return { name: 'Switch', phrase, focus: [`map-${moved}`, `slot-${event.node}-${moved}`] };
+    }
+    case 'client.moved':
+      return {
+        name: 'Redirect',
+        phrase: `The stale cache sends k to ${letterOf(event.node)}`,
+        focus: [`cache-${range}`, `node-${event.node}`],
+      };
+    case 'client.learn':
+      return { name: 'Locate', focus: [`map-${range}`, `cache-${range}`], isDetail: true };
+    case 'client.read': {
+      const node = requests.at(-1)!.node!;
+      const focus = `slot-${node}-${range}`;
+      const hasLookup = requests.some(({ response }) => response === 'map');
+      if (requests.some(({ response }) => response === 'moved'))
+        return {
+          name: 'Retry',
+          phrase: `Client k ${hasLookup ? 'looks up and tries' : 'retries on'} ${letterOf(node)}`,
+          focus,
+        };
+      if (copy && passage.find('range.copy')) return { ...copy, focus };
+      return { name: 'Read', phrase: `Client k reads from ${letterOf(node)}`, focus };
+    }
+    default:
+      return undefined;
+  }
 }
 
 export const RANGES_EVENTS: Descriptions<RangesEvent, RangesState> = {
-  'map.begin': ({ ranges, value }) =>
-    sentence`Each server has one range. ${code(KEY)} is on ${letterOf(holderIn(ranges))}, and its value is ${value}.`,
-  'map.change'({ ranges }) {
-    const holder = letterOf(holderIn(ranges));
-    const joining = joiningIn(ranges);
-    return joining
-      ? sentence`${letterOf(joining)} copies the range of ${code(KEY)}. Meanwhile, ${holder} still serves reads.`
-      : `The copy is complete. From this version on, only ${holder} owns the range. Clients are not notified.`;
-  },
-  'client.begin': ({ key = KEY }) => sentence`Client k wants to read ${code(key)}.`,
+  'map.begin': () => 'Each server owns one range.',
+  'map.join': ({ key, node }) => `The map lists ${letterOf(node)} as joining ${rangeName(key)}.`,
+  'range.copy': (_, { state }) =>
+    `${letterOf(state.joining!.node)} copies ${rangeName(state.key)} from ${letterOf(ownerOf(state))}, which still owns the range.`,
+  'map.switch': ({ node }) =>
+    `The copy is durable, so the map makes ${letterOf(node)} the only owner. Clients are not notified.`,
+  'client.begin': ({ key }) => sentence`Client k wants to read ${code(key)}.`,
   'client.ask': ({ node }, { state }) =>
-    sentence`Client k follows its cached map, and asks ${letterOf(node)} for ${code(state.key)}.`,
+    sentence`Client k asks ${letterOf(node)} for ${code(state.key)}.`,
   'client.moved': ({ node }) =>
-    `Client k follows its cache to ${letterOf(node)}, which no longer owns the range and responds with “moved”.`,
-  'client.learn': ({ known }, { state: { key } }) =>
-    sentence`Client k asks the coordinator which server has ${code(key)}, and caches the result: ${letterOf(holderIn(known, key))} has the ${keysText(rangeAt(known, key)!)}.`,
+    `Client k follows its cache to ${letterOf(node)}, which does not own the range and responds with “moved”.`,
+  'client.locate': (_, { state }) =>
+    sentence`Client k asks the coordinator which server has ${code(state.key)}.`,
+  'client.learn': ({ node }, { state }) =>
+    `Client k asks the coordinator, and caches its response: ${letterOf(node)} has ${rangeName(state.key)}.`,
   'client.read'({ value, isOld }, { state }) {
-    const server = letterOf(state.requests.at(-1)?.node ?? 0);
+    const { key, requests, joining, stores } = state;
+    const server = letterOf(requests.at(-1)!.node!);
     if (value === null)
-      return sentence`${code(state.key)} sorts into a range of ${server}, so no other server can have it. ${server} replies that it does not exist.`;
+      return sentence`${code(key)} sorts into a range of ${server}, so no other server can have it. ${server} replies that it does not exist.`;
     if (isOld)
-      return sentence`${server} returns ${{ concept: 'corrupt', text: `${value}, a stale value` }}, because it missed the write of ${state.value} and didn’t check that it owns the range.`;
-    if (state.requests.length === 1)
-      return `Without a lookup, client k asks ${server}, which returns ${value}, the latest value.`;
-    const cost = state.requests.some(({ response }) => response === 'moved')
-      ? ` The stale cache cost ${state.requests.length - 1} extra requests, but the result is correct.`
-      : '';
-    return `${server} returns ${value}, the latest value.${cost}`;
+      return sentence`${server} returns ${{ concept: 'corrupt', text: `${value}, a stale value` }}, because it missed the write of ${stores[ownerOf(state)]![key]!} and didn’t check that it owns the range.`;
+    const result = `${server} returns ${value}, the latest value.`;
+    if (requests.some(({ response }) => response === 'moved'))
+      return `${result} The move stopped no client, and the stale cache cost only ${plural(requests.length - 1, 'extra request')}.`;
+    if (joining && rangeOf(joining.key) === rangeOf(key))
+      return `${result} It serves every read until the map switches to ${letterOf(joining.node)}.`;
+    return `${result} Client k ${requests.length > 1 ? 'has cached the location' : 'needed no lookup'}.`;
   },
-  'client.write': ({ node, value }) =>
-    sentence`Client m writes ${code(`${KEY} = ${value}`)}. The log delivers the write only to ${letterOf(node)}, which owns the range.`,
+  'client.write': ({ key, value }) => sentence`Client m writes ${code(`${key} = ${value}`)}.`,
+  'range.write': ({ nodes }, { state: { key, write } }) =>
+    sentence`Client m writes ${code(`${key} = ${write!.value}`)}. The log delivers the write ${nodes.length > 1 ? `to both ${lettersText(nodes)}, so the copy stays current` : `only to ${lettersText(nodes)}, which owns the range`}.`,
 };

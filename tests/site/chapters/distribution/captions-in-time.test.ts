@@ -12,7 +12,6 @@ import {
   membership,
 } from '../../../../src/chapters/distribution/membership/scenario.ts';
 import { messages } from '../../../../src/chapters/distribution/messages/scenario.ts';
-import { ranges } from '../../../../src/chapters/distribution/ranges/scenario.ts';
 import {
   crash,
   HOLDING,
@@ -98,12 +97,3 @@ test('distribution/membership: both configuration entries can be followed', () =
   expect(shortestFlightMs(frames, 'append')).toBeGreaterThan(VISIBLE_MS_MIN);
 });
 
-test('distribution/ranges: each request is drawn before its response replaces it', () => {
-  const frames = framesOf(ranges, act({ do: 'read' }));
-  for (const node of [11, 12]) {
-    const asking = frames.filter(({ state }) =>
-      state.requests.some((one) => one.node === node && !one.response),
-    );
-    expect(asking.length * FRAME_MS).toBeGreaterThan(VISIBLE_MS_MIN);
-  }
-});

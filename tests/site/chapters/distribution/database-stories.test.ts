@@ -27,14 +27,16 @@ beforeAll(() => {
 const sentences = (player: AnyPlayer) =>
   player.stepsAhead().map(({ caption }) => captionText(caption));
 
-test('distribution/ranges: a stale read is redirected', () => {
+test('distribution/ranges: a range moves under traffic', () => {
   const player = new Player(ranges);
-  player.act({ do: 'read' });
+  player.act(player.buttons[0]!.action);
   expect(sentences(player)).toMatchInlineSnapshot(`
     [
-      "Client k follows its cache to S1, which no longer owns the range and responds with “moved”.",
-      "Client k asks the coordinator which server has cod, and caches the result: S2 has the keys before dab.",
-      "S2 returns 10, the latest value. The stale cache cost 2 extra requests, but the result is correct.",
+      "S1 returns 10, the latest value. It serves every read until the map switches to S2.",
+      "Client m writes cod = 11. The log delivers the write to both S1 and S2, so the copy stays current.",
+      "The copy is durable, so the map makes S2 the only owner. Clients are not notified.",
+      "Client k follows its cache to S1, which does not own the range and responds with “moved”.",
+      "S2 returns 11, the latest value. The move stopped no client, and the stale cache cost only 2 extra requests.",
     ]
   `);
 });

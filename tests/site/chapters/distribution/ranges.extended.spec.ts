@@ -1,7 +1,7 @@
 // Tests the ranges page: a client with a stale range map is redirected, and reads a stale value if
 // servers don't check range ownership.
 
-import { expect, test } from '@playwright/test';
+import { expect, type Locator, test } from '@playwright/test';
 import {
   predict,
   press,
@@ -14,37 +14,47 @@ import { watchForTrouble } from '../../../support/browser/pages.ts';
 
 const PAGE = 'distribution/ranges/';
 
+const responses = (figure: Locator) => figure.locator('.port');
+const rowOf = (figure: Locator, part: string) => figure.locator(`[data-part="${part}"]`);
+
 test('a drawn or a typed key is read', { tag: '@phone' }, async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'ranges');
-  const last = figure
-    .getByRole('list', { name: 'Client k’s requests' })
-    .getByRole('listitem')
-    .last();
-  await press(figure.getByText('jay', { exact: true }), hasTouch);
-  await expect(figure.locator('.followed')).toHaveText('jay');
+  await press(figure.getByRole('button', { name: 'Client k reads jay' }), hasTouch);
   await toTheEnd(figure);
-  await expect(last).toHaveText(/S3\s*jay = 9/);
+  await expect(responses(figure)).toHaveText(['', '', 'jay = 9']);
   await figure.getByLabel('Any key').fill('<b>');
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
-  await expect(last).toHaveText(/S2\s*no such key/);
+  await expect(responses(figure)).toHaveText(['no such key', '', '']);
 });
 
-test('a client with a stale map is redirected', { tag: '@phone' }, async ({ page, hasTouch }) => {
+test('a server receives the range of the key that was read', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'ranges');
+  await press(figure.getByText('hen', { exact: true }).locator('..'), hasTouch);
+  await toTheEnd(figure);
+  await figure.locator('[data-part="node-12"]').click({ position: { x: 40, y: 10 } });
+  await toTheEnd(figure);
+  await expect(figure.locator('[data-part^="map-"] b')).toHaveText(['S1', 'S2', 'S2']);
+});
+
+test('a key is read in the middle of a move', { tag: '@phone' }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'ranges');
+  await press(figure.locator('[data-part~="slot-13-1"]'), hasTouch);
+  await press(figure.locator('[data-part~="slot-12-1"] .tile').first(), hasTouch);
   await toTheEnd(figure);
-  await press(figure.getByRole('button', { name: 'Client k reads cod' }), hasTouch);
+  await expect(rowOf(figure, 'map-1')).toContainText('S2+S3');
+  await expect(responses(figure)).toHaveText(['', 'dab = 4', '']);
+  await press(figure.getByRole('button', { name: 'Finish the move' }), hasTouch);
   await toTheEnd(figure);
-  await expect(
-    figure.getByRole('list', { name: 'Client k’s requests' }).getByRole('listitem'),
-  ).toHaveText([/S1\s*moved/, /the coordinator\s*cod is on S2/, /S2\s*cod = 10/]);
-  await press(figure.getByRole('button', { name: 'Move cod to S3' }), hasTouch);
-  await toTheEnd(figure);
-  await expect(figure.locator('[data-holder]')).toHaveAttribute('data-holder', 'S3');
-  await expect(figure.getByText('stale', { exact: true })).toBeVisible();
+  await expect(responses(figure)).toHaveText(['', 'moved', 'fly = 7']);
+  await expect(rowOf(figure, 'cache-1')).toContainText('S3');
   expect(trouble).toEqual([]);
 });
 
@@ -56,7 +66,7 @@ test('a stale value is read, and checked against the log', { tag: '@phone' }, as
   const figure = await startFigure(page, 'unchecked');
   const verdict = verdictOf(page, 'ranges/old-value');
   const act = async (name: RegExp) => {
-    await press(figure.getByRole('button', { name }), hasTouch);
+    await press(figure.locator('.figure-actions').getByRole('button', { name }), hasTouch);
     await toTheEnd(figure);
   };
   await act(/k reads/);
@@ -72,12 +82,14 @@ test('a stale value is read, and checked against the log', { tag: '@phone' }, as
 test('the figure works by keyboard', async ({ page }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'ranges');
-  await toTheEnd(figure);
-  const read = figure.getByRole('button', { name: 'Client k reads cod' });
-  await read.focus();
+  await figure.locator('[data-machine="11"]').focus();
+  await page.keyboard.press('ArrowDown');
+  await expect(figure.locator(':focus')).toHaveAccessibleName('Client k reads bee');
+  await page.keyboard.press('ArrowDown');
+  await expect(figure.locator(':focus')).toHaveAccessibleName('Move dab–fly to S1');
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
-  await expect(figure.getByRole('listitem').last()).toContainText('cod = 10');
+  await expect(responses(figure)).toHaveText(['fly = 7', 'moved', '']);
 });
 
 test('the engine answers the prediction about the stale map', async ({ page, hasTouch }) => {

@@ -1,70 +1,125 @@
-import { describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { SOLUTION } from '../../../../src/chapters/distribution/ranges/check.ts';
-import { MOVED_BY_MODULO, READ } from '../../../../src/chapters/distribution/ranges/facts.ts';
-import { holderIn } from '../../../../src/chapters/distribution/ranges/projection.ts';
+import {
+  BUSY_MOVE,
+  MOVE,
+  MOVED_BY_MODULO,
+  READ,
+} from '../../../../src/chapters/distribution/ranges/facts.ts';
+import { rangeOf } from '../../../../src/chapters/distribution/ranges/keys.ts';
+import { ownerOf } from '../../../../src/chapters/distribution/ranges/projection.ts';
 import { ranges, unchecked } from '../../../../src/chapters/distribution/ranges/scenario.ts';
+import type { RangesAction } from '../../../../src/chapters/distribution/ranges/world.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
+import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { eventCaptions } from '../sentences.ts';
+import { Player, type PlayerOf } from '../../../../src/kit/play/player.svelte.ts';
 
-const CORRECTED = [...ranges.script, READ];
+const resultOf = (...actions: RangesAction[]) =>
+  resultOfRun(ranges, [...ranges.script, ...actions]);
+
+beforeAll(() => {
+  vi.stubGlobal('requestAnimationFrame', () => 0);
+});
 
 test('rewinds', () => {
-  checkRewind(ranges, { ...scriptOf(ranges), actions: CORRECTED });
+  checkRewind(ranges, { ...scriptOf(ranges), actions: [...ranges.script, BUSY_MOVE] });
   checkRewind(unchecked, { ...scriptOf(unchecked), actions: SOLUTION });
 });
 
 test.for([
-  ['eel', [undefined, 12], 5],
-  ['jay', [undefined, 13], 9],
-  ['zz', [undefined, 13], null],
+  ['eel', [12], 5],
+  ['zz', [13], null],
   ['ant', [11, undefined, 12], 1],
   ['a b', [11, undefined, 12], null],
 ] as const)('a read of %s finds the server of its range', ([key, nodes, value]) => {
-  const { state } = resultOfRun(ranges, [...ranges.script, { do: 'read', key }]);
+  const { state } = resultOf(MOVE, { do: 'read', key });
   expect(state.requests.map(({ node }) => node)).toEqual(nodes);
   expect(state.read).toEqual({ value, isOld: false });
 });
 
-describe('a client with a stale range map', () => {
-  test('is redirected and caches the new location', () => {
-    const { state } = resultOfRun(ranges, CORRECTED);
+test('the suggested move applies to the range of the key that was read', () => {
+  const [move] = ranges.buttons(resultOf({ do: 'read', key: 'hen' }).state);
+  expect(move?.action).toMatchObject({ do: 'move', key: 'hen', to: 11 });
+});
+
+describe('a move under traffic', () => {
+  /** Checks what is drawn and said against the servers' stores and the requests that were sent. */
+  function expectTruth(player: PlayerOf<typeof ranges>) {
+    expect(player.run.error).toBeUndefined();
+    for (const action of player.run.spans.keys())
+      for (const step of player.stepsOf(action)) {
+        const state = player.stateAt(step.end);
+        const { key, read, requests, joining, stores } = state;
+        const text = captionText(step.caption);
+        expect(text.length, text).toBeLessThanOrEqual(140);
+        if (joining) {
+          const owner = ownerOf(state, joining.key);
+          expect(stores[joining.node]?.[joining.key]).toBe(stores[owner]?.[joining.key]);
+        }
+        if (!read) continue;
+        expect(read).toEqual({ value: stores[ownerOf(state)]?.[key], isOld: false });
+        expect(text).toContain(`S${requests.at(-1)!.node! - 10} returns ${read.value}`);
+        expect(state.cached[rangeOf(key)]).toBe(requests.at(-1)?.node);
+        expect(text.includes('extra request')).toBe(requests[0]?.response === 'moved');
+      }
+  }
+
+  const LENGTH = resultOf(BUSY_MOVE).entries.length - resultOf().entries.length;
+
+  function interruptEverywhere(action: RangesAction): void {
+    for (let events = 1; events <= LENGTH; events++) {
+      const player = new Player(ranges);
+      player.act(BUSY_MOVE);
+      player.seek(player.openedAt + events);
+      const wasJoining = player.state.joining !== undefined;
+      player.act(action);
+      player.seek(player.length);
+      expect(player.state.joining !== undefined).toBe(wasJoining && action.do !== 'move');
+      if (player.state.joining) player.act(player.buttons[0]!.action);
+      player.seek(player.length);
+      expect(player.state.joining).toBeUndefined();
+      expectTruth(player);
+    }
+  }
+
+  test('can be interrupted by a read at every moment', () => {
+    interruptEverywhere({ do: 'read', key: 'bee' });
+  });
+
+  test.for<RangesAction>([
+    READ,
+    { do: 'read', key: 'hen' },
+    { do: 'write', key: 'cod' },
+    { do: 'write', key: 'eel' },
+    { ...BUSY_MOVE, to: 13 },
+    { ...BUSY_MOVE, key: 'hen', to: 11 },
+  ])('can be interrupted by %j at every moment', { tags: 'extended' }, interruptEverywhere);
+
+  test('switches by itself if the reader keeps reading', () => {
+    const player = new Player(ranges);
+    const reads = Array.from({ length: 50 }, () => READ);
+    player.actInstead([...ranges.script, { ...BUSY_MOVE, events: 1 }, ...reads]);
+    expect(player.stateAt(player.length).owners).toEqual([12, 12, 13]);
+    expectTruth(player);
+  });
+
+  test('ends with a redirected read of the write that both servers received', () => {
+    const { state } = resultOf(BUSY_MOVE);
     expect(state.requests).toEqual([
       { node: 11, response: 'moved' },
-      { node: undefined, response: 'map' },
+      { response: 'map' },
       { node: 12, response: 'value' },
     ]);
-    expect(state.read).toEqual({ value: 10, isOld: false });
-    expect(holderIn(state.cached)).toBe(holderIn(state.ranges));
-    expect(
-      eventCaptions(ranges, CORRECTED).filter((caption) => caption.includes('S1')),
-    ).toMatchInlineSnapshot(`
-      [
-        "Each server has one range. cod is on S1, and its value is 10.",
-        "Client k asks the coordinator which server has cod, and caches the result: S1 has the keys before dab.",
-        "Client k follows its cached map, and asks S1 for cod.",
-        "S1 returns 10, the latest value.",
-        "S2 copies the range of cod. Meanwhile, S1 still serves reads.",
-        "Client k follows its cached map, and asks S1 for cod.",
-        "Client k follows its cache to S1, which no longer owns the range and responds with “moved”.",
-      ]
-    `);
-    expect(resultOfRun(ranges, [...CORRECTED, READ]).state.requests).toHaveLength(1);
+    expect([state.stores[11]?.['cod'], state.stores[12]?.['cod']]).toEqual([11, 11]);
+    expect(resultOf(BUSY_MOVE, READ).state.requests).toHaveLength(1);
   });
+});
 
-  test('does not show its earlier read once the range has moved', () => {
-    expect(resultOfRun(ranges, ranges.script).state).toMatchObject({
-      requests: [],
-      read: undefined,
-    });
-  });
-
-  test('reads a stale value if servers don’t check range ownership', () => {
-    const { state } = resultOfRun(unchecked, SOLUTION);
-    expect(state.read).toEqual({ value: 11, isOld: true });
-    expect(resultOfRun(ranges, SOLUTION).state.read).toEqual({ value: 12, isOld: false });
-  });
+test('a client reads a stale value only if servers don’t check range ownership', () => {
+  expect(resultOfRun(unchecked, SOLUTION).state.read).toEqual({ value: 11, isOld: true });
+  expect(resultOfRun(ranges, SOLUTION).state.read).toEqual({ value: 12, isOld: false });
 });
 
 test('modulo hashing moves most keys when a server is added', () => {

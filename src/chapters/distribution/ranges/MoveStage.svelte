@@ -1,0 +1,277 @@
+<script lang="ts">
+// The stage of the ranges figures: two clients and the coordinator above three storage servers. Each
+// range has its own row in the maps and on every server. A press on a key reads it, and a press on
+// an empty place moves that row's range there.
+
+import Laptop from '../../../kit/draw/Laptop.svelte';
+import Server from '../../../kit/draw/Server.svelte';
+import { travel } from '../../../kit/draw/travel.svelte.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { rovingStop } from '../../../kit/ui/roving-stop.ts';
+import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
+import { letterOf } from '../../../kit/worlds/nodes.ts';
+import { existingKey, RANGES, rangeName, rangeOf } from './keys.ts';
+import { flightsOf, messageAt } from './messages.ts';
+import type { ranges } from './scenario.ts';
+import type { RangesAction } from './world.ts';
+
+let { player, hasTraffic = false }: { player: PlayerOf<typeof ranges>; hasTraffic?: boolean } =
+  $props();
+
+/** The events whose effect appears when their message arrives, instead of when it leaves. */
+const ON_ARRIVAL = ['client.ask', 'client.learn', 'range.write', 'map.switch'];
+const HUES = [45, 160, 265];
+
+const progress = () => player.leg?.progress;
+/** The part of a leg in which an object travels. The rest shows its effect. */
+const span = $derived([0, player.entry?.event.type === 'map.switch' ? 0.5 : 0.85]);
+/** The event whose objects are in flight. */
+const event = $derived((progress() ?? 1) < span[1]! ? player.entry?.event : undefined);
+const before = $derived(player.stateAt(Math.max(player.cursor - 1, 0)));
+const now = $derived(event && ON_ARRIVAL.includes(event.type) ? before : player.state);
+const flights = $derived(event ? flightsOf(event, player.state) : []);
+const selected = $derived(existingKey(now.key));
+
+const joinerOf = (range: number) =>
+  now.joining && rangeOf(now.joining.key) === range ? now.joining.node : undefined;
+const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to, hasTraffic });
+</script>
+
+{#snippet button(action: RangesAction)}
+  <button
+    class="cover ui-pressable"
+    type="button"
+    tabindex="-1"
+    aria-label={player.scenario.label(action)}
+    onclick={() => player.act(action)}
+  ></button>
+{/snippet}
+
+{#snippet map(part: 'map' | 'cache', nodes: readonly number[])}
+  {#each RANGES as [key], range (key)}
+    {const node = $derived(nodes[range])}
+    {const joiner = $derived(part === 'map' && joinerOf(range))}
+    {const isStale = $derived(!!node && node !== now.owners[range])}
+    <div
+      class={['row entry-card', { isStale }]}
+      data-part="{part}-{range}"
+      style:--hue={HUES[range]}
+    >
+      <span>{isStale ? 'stale' : rangeName(key)}</span>
+      <b>{node ? letterOf(node) : '?'}{joiner ? `+${letterOf(joiner)}` : ''}</b>
+    </div>
+  {/each}
+{/snippet}
+
+{#snippet slot(node: number, range: number)}
+  {const keys = $derived(RANGES[range]!)}
+  {const isOwner = $derived(now.owners[range] === node)}
+  {const isJoining = $derived(joinerOf(range) === node)}
+  {const hasData = $derived(now.stores[node]?.[keys[0]] !== undefined)}
+  {const from = $derived(isJoining && event?.type === 'range.copy' ? `owned-${range}` : undefined)}
+  <div
+    class={['slot', { shape: isOwner || isJoining }]}
+    data-concept={isOwner ? 'durable' : isJoining ? 'volatile' : undefined}
+    data-part="slot-{node}-{range} {isOwner ? `owned-${range}` : isJoining ? 'copy' : ''}"
+    style:--hue={HUES[range]}
+  >
+    <div class="tiles ui-equal" {@attach travel(progress, { from, span })}>
+      {#each hasData ? keys : [] as key (key)}
+        <span class="tile entry-card ui-center">
+          <b>{key}</b>{now.stores[node]?.[key]}
+          {#if isOwner || isJoining}{@render button({ do: 'read', key })}{/if}
+        </span>
+      {/each}
+    </div>
+    {#if !isOwner && !isJoining}
+      {@render button(moveOf(rangeOf(selected) === range ? selected : keys[2], node))}
+    {/if}
+  </div>
+{/snippet}
+
+<div class="move ui-narrow" {@attach rovingStop}>
+  <div class="reader">
+    <Laptop name="Client k" call="" stage="" part="reader" />
+    <div class="map"><span class="ui-soft">cached map</span>{@render map('cache', now.cached)}</div>
+    {@render button({ do: 'read', key: selected })}
+  </div>
+  <div class="coordinator">
+    <Server node={1} label="coordinator">
+      <div class="map"><span class="ui-soft">range map</span>{@render map('map', now.owners)}</div>
+    </Server>
+  </div>
+  <div class="writer">
+    <Laptop
+      name="Client m"
+      call={now.write ? `${now.key} = ${now.write.value}` : ''}
+      stage={now.write ? (now.write.nodes.length > 0 ? 'written' : 'writing') : 'writer'}
+      part="writer"
+    />
+    {@render button({ do: 'write', key: selected })}
+  </div>
+  <svg aria-hidden="true">
+    {#each STORAGE as node, column (node)}
+      {const message = $derived(messageAt(node, now) ?? messageAt(node, player.state))}
+      {#if message}
+        {const x1 = $derived(message.tone === 'write' ? '50%' : '16%')}
+        <line {x1} x2="{16 + 34 * column}%" y2="75%" data-tone={message.tone} />
+      {/if}
+    {/each}
+  </svg>
+  {#each STORAGE as node (node)}
+    {const message = $derived(messageAt(node, now))}
+    <div class="storage">
+      <p class="port ui-center" data-part="port-{node}">
+        {#if message}<b class="pill" data-tone={message.tone}>{message.text}</b>{/if}
+      </p>
+      <Server
+        {node}
+        label={now.joining?.node === node ? 'joining' : undefined}
+        description={player.scenario.label(moveOf(selected, node))}
+        isTabStop={node === STORAGE[0]}
+        onselect={() => player.act(moveOf(selected, node))}
+      >
+        {#each RANGES.keys() as range (range)}{@render slot(node, range)}{/each}
+      </Server>
+    </div>
+  {/each}
+  {#each flights as { text, tone, from, to } (from + to)}
+    <p class="ui-center" aria-hidden="true" {@attach travel(progress, { from, to, span })}>
+      <b class="pill" data-tone={tone}>{text}</b>
+    </p>
+  {/each}
+</div>
+
+<style>
+.move {
+  position: relative;
+  display: grid;
+  grid-template: 7.1rem 2.2rem 12rem / repeat(3, minmax(0, 1fr));
+  column-gap: 2%;
+  font-size: var(--machine-text, var(--text-label));
+  white-space: nowrap;
+}
+
+.reader,
+.writer,
+.slot,
+.tile {
+  position: relative;
+}
+
+.cover {
+  position: absolute;
+  z-index: 2;
+  inset: 0;
+}
+
+.cover:hover {
+  outline: 2px solid var(--accent);
+}
+
+.coordinator {
+  margin-inline: -2px -8px;
+}
+
+.writer {
+  align-self: center;
+  height: 4.4rem;
+  margin-inline: 8%;
+}
+
+.map {
+  display: grid;
+  gap: 2px;
+  padding: 2px 4px;
+  line-height: 1.1rem;
+  text-align: center;
+}
+
+.reader .map {
+  position: absolute;
+  inset: 0.3rem 4% auto;
+}
+
+.row {
+  display: flex;
+  justify-content: space-between;
+  padding-inline: 3%;
+}
+
+.isStale,
+.pill[data-tone='trouble'] {
+  background: var(--c-corrupt);
+  border-color: var(--c-corrupt);
+  color: var(--on-solid);
+}
+
+svg {
+  grid-column: 1 / -1;
+  width: 100%;
+  height: 4rem;
+}
+
+line {
+  stroke: var(--line-strong);
+  stroke-width: 2.5;
+}
+
+.storage {
+  display: grid;
+  grid-template-rows: 1.8rem 1fr;
+}
+
+.pill {
+  padding-inline: 0.6em;
+  background: var(--surface);
+  border: 2px solid var(--ink);
+  border-radius: 1rem;
+  line-height: 1.35rem;
+  white-space: nowrap;
+}
+
+.pill[data-tone='value'] {
+  background: var(--s-committed);
+  border-color: var(--s-committed);
+  color: var(--on-solid);
+}
+
+.pill[data-tone='write'] {
+  background: var(--ink);
+  color: var(--on-solid);
+}
+
+.slot {
+  height: 2.55rem;
+  margin: 2px;
+  padding: 2px;
+  border-radius: var(--radius);
+}
+
+.slot:not(.shape) {
+  border: var(--stroke) dotted var(--line-strong);
+}
+
+/* A server keeps the data of a range that it has given up. */
+.slot:not(.shape) .tile {
+  background: none;
+  border-color: transparent;
+  color: var(--ink-soft);
+  text-decoration: line-through;
+}
+
+.tiles {
+  position: relative;
+  gap: 2px;
+  height: 100%;
+  line-height: 1.05;
+  text-align: center;
+}
+
+@container figure (width >= 34rem) {
+  .move {
+    --machine-text: var(--text-ui);
+    --panel-height: 1.5rem;
+  }
+}
+</style>

@@ -1,0 +1,54 @@
+// The messages of the ranges figures: those in flight, and the last one at each storage server.
+
+import { letterOf } from '../../../kit/worlds/nodes.ts';
+import { rangeOf } from './keys.ts';
+import type { RangesState } from './projection.ts';
+import type { RangesEvent } from './world.ts';
+
+interface Message {
+  readonly text: string;
+  readonly tone?: 'value' | 'trouble' | 'write';
+}
+
+/** A message that travels between two parts of the drawing. */
+type Flight = Message & { readonly from: string; readonly to: string };
+
+/** Returns what a server has received or responded in the latest read or write. */
+export function messageAt(
+  node: number,
+  { key, requests, read, write }: RangesState,
+): Message | undefined {
+  if (write?.nodes.includes(node)) return { text: `${key} = ${write.value}`, tone: 'write' };
+  const request = requests.findLast((one) => one.node === node);
+  if (!request?.response) return request && { text: `get ${key}` };
+  if (request.response === 'moved') return { text: 'moved', tone: 'trouble' };
+  if (read?.isOld) return { text: `${key} = ${read.value}, old`, tone: 'trouble' };
+  return { text: read?.value === null ? 'no such key' : `${key} = ${read?.value}`, tone: 'value' };
+}
+
+export function flightsOf(event: RangesEvent, after: RangesState): Flight[] {
+  const { key, requests, write } = after;
+  const range = rangeOf(key);
+  const at = (node: number) => messageAt(node, after)!;
+  switch (event.type) {
+    case 'map.switch':
+      return [{ text: 'copy done', from: 'copy', to: `map-${rangeOf(event.key)}` }];
+    case 'client.ask':
+      return [{ ...at(event.node), from: `cache-${range}`, to: `port-${event.node}` }];
+    case 'client.moved':
+    case 'client.read': {
+      const node = requests.at(-1)!.node!;
+      return [{ ...at(node), from: `port-${node}`, to: 'reader' }];
+    }
+    case 'client.locate':
+      return [{ text: `where is ${key}?`, from: `cache-${range}`, to: `map-${range}` }];
+    case 'client.learn':
+      return [{ text: `on ${letterOf(event.node)}`, from: `map-${range}`, to: `cache-${range}` }];
+    case 'client.write':
+      return [{ text: `${key} = ${write!.value}`, tone: 'write', from: 'writer', to: 'node-1' }];
+    case 'range.write':
+      return event.nodes.map((node) => ({ ...at(node), from: 'node-1', to: `port-${node}` }));
+    default:
+      return [];
+  }
+}
