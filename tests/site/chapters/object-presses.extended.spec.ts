@@ -25,7 +25,6 @@ const PAGES: Record<string, string> = {
   ranges: 'distribution/ranges',
   'replica-lag': 'distribution/replica-lag',
   messages: 'distribution/messages',
-  linearizability: 'distribution/linearizability',
   'scaling-writes': 'distribution/scaling-writes',
   'bad-delete': 'operation/backups',
   rows: 'sql/rows',

@@ -3,7 +3,7 @@
 // immediately.
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { answersOf, callText, type End, LINE_MS, moved } from './calls.ts';
+import { answersOf, callText, type End, moved } from './calls.ts';
 import SingleCopy from './SingleCopy.svelte';
 import type { editor } from './scenario.ts';
 import type { EditorAction } from './world.ts';
@@ -39,7 +39,7 @@ function act(action: EditorAction): void {
   </div>
 {/snippet}
 
-<SingleCopy state={player.state} lengthMs={LINE_MS} selected={call} />
+<SingleCopy {player} selected={index} />
 
 <div class="ui-spread">
   <select

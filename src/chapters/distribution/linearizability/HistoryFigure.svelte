@@ -12,11 +12,11 @@ import { editor } from './scenario.ts';
   question="Could a single copy have returned these results?"
   storyPresses={2}
   stageLabel="History"
-  stageHeight="17rem"
+  stageHeight="19.5rem"
   tabs={[{ id: 'edit', label: 'Edit', body: editTab }]}
   actions={({ buttons }, tab) => (tab === 'stage' ? buttons : [])}
 >
-  {#snippet stage({ state })}<SingleCopy {state} />{/snippet}
+  {#snippet stage(player)}<SingleCopy {player} />{/snippet}
 </Figure>
 
 {#snippet editTab(player: PlayerOf<typeof editor>)}

@@ -1,193 +1,251 @@
 <script lang="ts">
-// Draws a client history above the single copy that would have to explain it. If the checker finds
-// an order, each operation drops a line to the instant at which it takes effect on that copy.
+// Draws a client history above the single copy that would have to explain it. Each value has a
+// color, so a read fits if it touches its own. The reader drags the instant of each put.
 
-import { barText } from '../../../kit/draw/client-history.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { cssPercent } from '../../../kit/ui/format.ts';
-import type { EditableCall } from './calls.ts';
-import { copyOf, pictureOf } from './single-copy.ts';
+import { callText, endOf, within } from './calls.ts';
+import type { editor } from './scenario.ts';
+import { copyOf, zonesOf } from './single-copy.ts';
 import VerdictStamp from './VerdictStamp.svelte';
-import type { EditorState } from './world.ts';
 
-interface Props {
-  state: EditorState;
-  /** The time axis extends at least this far. */
-  lengthMs?: number;
-  selected?: EditableCall | undefined;
+let { player, selected }: { player: PlayerOf<typeof editor>; selected?: number } = $props();
+
+const AXIS_MS_MIN = 15;
+const HUES: Record<string, number> = { 1: 250, 2: 75 };
+const KEY_MS: Record<string, number> = { ArrowLeft: -0.5, ArrowRight: 0.5, Home: -99, End: 99 };
+
+let axis: HTMLElement;
+let dragged: { put: number; ms: number } | undefined = $state();
+
+const { calls, verdict } = $derived(player.state);
+const lanes = $derived([...new Set(calls.map(({ client }) => client))]);
+const endMs = $derived(Math.max(AXIS_MS_MIN, ...calls.map(endOf)));
+const zone = $derived(player.entry?.event.type === 'copy.sweep' && player.entry.event.zone);
+const instants = $derived.by(() => {
+  const { state, leg } = player;
+  if (dragged) return state.instants.with(dragged.put, dragged.ms);
+  if (!leg?.before.instants.length) return state.instants;
+  const fromMs = zone ? zone.fromMs : leg.before.instants[1]!;
+  return state.instants.with(1, fromMs + leg.progress * (state.instants[1]! - fromMs));
+});
+const { spans, wrong } = $derived(copyOf(calls, instants));
+const zones = $derived(verdict || zone ? zonesOf(calls, instants[0]!) : []);
+const sweptMs = $derived(verdict ? endMs : instants[1]!);
+
+const extent = (fromMs: number, toMs: number) =>
+  `left: ${cssPercent(fromMs, endMs)}; width: ${cssPercent(Math.min(toMs, endMs) - fromMs, endMs)}`;
+
+/** Moves the instant of the pressed put, or else of the second put, to the pointer. */
+function drag({ clientX, target, pointerId, pointerType, button, type }: PointerEvent): void {
+  const pressed = (target as Element).closest<HTMLElement>('[data-put]')?.dataset['put'];
+  const mayScroll = type === 'pointerdown' && pointerType === 'touch' && !pressed;
+  if (!dragged && (button !== 0 || mayScroll)) return;
+  const { x, width } = axis.getBoundingClientRect();
+  const put = dragged?.put ?? Number(pressed ?? 1);
+  axis.setPointerCapture(pointerId);
+  player.pause();
+  dragged = { put, ms: within(calls[put]!, (endMs * (clientX - x)) / width) };
+  if (type === 'pointerup') place(put, dragged.ms);
 }
-let { state: now, lengthMs = 13, selected }: Props = $props();
 
-/** The distance between the lines of the time scale. */
-const RULE_TICKS = 2000;
+function place(put: number, ms: number): void {
+  dragged = undefined;
+  player.act({ do: 'place', put, tenths: Math.round(10 * within(calls[put]!, ms)) });
+}
 
-const { lanes, bars } = $derived(pictureOf(now));
-const endTicks = $derived(
-  1000 * (Math.max(lengthMs, ...now.calls.map(({ toMs }) => toMs ?? 15)) + 1),
-);
-const { points, values } = $derived(copyOf(bars, now.operations, endTicks));
-const percent = (ticks: number) => cssPercent(ticks, endTicks);
+function nudge(event: KeyboardEvent, put: number): void {
+  if (!KEY_MS[event.key] || event.shiftKey) return;
+  event.preventDefault();
+  place(put, instants[put]! + KEY_MS[event.key]!);
+}
 </script>
 
-<VerdictStamp verdict={now.verdict} />
-<div class="sheet" data-part="history" style:--lanes={lanes.length}>
-  {#each lanes as name, lane (name)}<p class="name" style:--lane={lane}>
-      client <b>{name}</b>
-    </p>{/each}
-  <p class="name" style:--lane={lanes.length}><b>single copy</b></p>
-  <div class="time">
-    {#each { length: Math.ceil(endTicks / RULE_TICKS) }, at}
-      <span class="rule ui-small ui-label" style:left={percent(at * RULE_TICKS)}>
-        {(at * RULE_TICKS) / 1000}{at === 0 ? ' ms' : ''}
-      </span>
-    {/each}
-    {#each points as { id, lane, ticks } (id)}
-      <span class="point" style:--lane={lane} style:left={percent(ticks)}></span>
-    {/each}
-    {#each bars as bar (bar.id)}
-      <p
-        class={[
-          'bar',
-          {
-            blamed: bar.mark === 'stuck',
-            selected:
-              lanes[bar.lane] === selected?.client &&
-              bar.fromTicks === (selected?.fromMs ?? 0) * 1000,
-            open: bar.toTicks === undefined,
-          },
-        ]}
-        data-part="operation-{bar.id}"
-        style:--lane={bar.lane}
-        style:left={percent(bar.fromTicks)}
-        style:width={percent((bar.toTicks ?? endTicks) - bar.fromTicks)}
-      >
-        <span class="label ui-label" aria-hidden="true">
-          {bar.label.replace(' -> ', ' → ')}{bar.toTicks === undefined ? ', no response' : ''}
-        </span>
-        <span class="sr-only">Client {lanes[bar.lane]}, {barText(bar)}</span>
-      </p>
-    {/each}
-    <div class={['copy', { blamed: now.verdict?.verdict === 'not linearizable' }]} data-part="copy">
-      {#each values as { value, fromTicks, toTicks }, at (at)}
-        <b
-          class="value ui-extent"
-          style:left={percent(fromTicks)}
-          style:width={percent(toTicks - fromTicks)}
-        >
-          {value}
-        </b>
-      {:else}
-        {now.verdict ? 'No order explains these results' : 'When did x change?'}
+<VerdictStamp {verdict} />
+<div class="sheet" style:--lanes={lanes.length}>
+  {#each lanes as name (name)}<p>client <b>{name}</b></p>{/each}
+  <p><b>single copy</b></p>
+  <p>wrong reads</p>
+  <!-- svelte-ignore a11y_no_static_element_interactions (the sliders inside take the keys) -->
+  <div
+    class="time"
+    bind:this={axis}
+    onpointerdown={drag}
+    onpointermove={drag}
+    onpointerup={drag}
+    onpointercancel={() => (dragged = undefined)}
+  >
+    <div class="copy" data-part="copy">
+      {#each spans.slice(1) as { value, fromMs, toMs }, nth (nth)}
+        <p class="ui-extent" style={extent(fromMs, toMs)} style:--hue={HUES[value!]}>
+          <b class="value entry-card ui-center">x = {value}</b>
+        </p>
       {/each}
     </div>
+    {#each calls as call, nth (nth)}
+      {const isWrong = $derived(wrong.includes(call))}
+      <div
+        class={['bar entry-card ui-center', { isWrong, selected: nth === selected }]}
+        data-put={call.kind === 'put' ? nth : undefined}
+        style={extent(call.fromMs, endOf(call))}
+        style:--lane={lanes.indexOf(call.client)}
+        style:--hue={HUES[call.value ?? '']}
+      >
+        <b class="ui-label">
+          {callText(call).slice(3)}{call.toMs === null ? ', no response' : ''}
+          <span class="sr-only">
+            by client {call.client}, from {call.fromMs} to {endOf(call)} ms
+          </span>
+        </b>
+        {#if call.kind === 'get'}{isWrong ? 'wrong' : 'fits'}{/if}
+      </div>
+    {/each}
+    {#each instants as ms, put (put)}
+      <div
+        class="instant"
+        role="slider"
+        tabindex="0"
+        aria-label="The instant at which x becomes {calls[put]!.value}, in milliseconds"
+        aria-valuemin={calls[put]!.fromMs}
+        aria-valuemax={endOf(calls[put]!)}
+        aria-valuenow={Number(ms.toFixed(1))}
+        data-put={put}
+        style:left={cssPercent(ms, endMs)}
+        style:--lane={lanes.indexOf(calls[put]!.client)}
+        onkeydown={(event) => nudge(event, put)}
+      ></div>
+    {/each}
+    <div class="zones" data-part="zones">
+      {#each zones.filter(({ fromMs }) => fromMs < sweptMs) as zone (zone.fromMs)}
+        <b
+          class={['ui-extent ui-center', { isWrong: zone.wrong.length > 0 }]}
+          style={extent(zone.fromMs - 0.05, Math.min(zone.toMs + 0.05, sweptMs))}
+        >
+          {[...new Set(zone.wrong.map(({ client }) => client))].join(', ') || 'none'}
+        </b>
+      {/each}
+    </div>
+    {#each { length: Math.ceil(endMs / 2) }, nth}
+      <span class="tick ui-small ui-label" style:left={cssPercent(2 * nth, endMs)}>
+        {2 * nth}{nth === 0 ? ' ms' : ''}
+      </span>
+    {/each}
   </div>
 </div>
 
 <style>
+/* The rows: a lane for each client, the copy, and the zones. */
 .sheet {
-  --row: calc(9.75rem / max(var(--lanes), 1));
-  --bar: 1.5rem;
+  --row: calc(11.1rem / max(var(--lanes), 1));
 
   position: relative;
-  height: 12.5rem;
+  display: grid;
+  grid-template: repeat(var(--lanes), var(--row)) 2.75rem 2.25rem / var(--names, 2.9rem);
+  align-items: center;
   margin-block-end: 1.25rem;
   font-size: var(--text-label);
-}
-
-.name {
-  position: absolute;
-  inset-block-start: calc(var(--lane) * var(--row) + 1.6rem);
-  width: 3.2rem;
   line-height: 1.15;
 }
 
 .time {
   position: absolute;
-  inset: 0 0 0 3.2rem;
+  inset: 0 0 0 var(--names, 2.9rem);
+  cursor: ew-resize;
+  touch-action: pan-y;
+  user-select: none;
+}
+
+.copy {
+  position: absolute;
+  inset: 0 0 2.25rem;
+}
+
+.copy > p {
+  align-content: end;
+  overflow: clip;
+  background: oklch(0.68 0.13 var(--hue) / 15%);
+}
+
+.value {
+  height: 2.5rem;
+  font-size: var(--text-ui);
+  white-space: nowrap;
+}
+
+.bar,
+.instant {
+  position: absolute;
+  top: calc((var(--lane) + 0.5) * var(--row) - 0.45rem);
 }
 
 .bar {
-  position: absolute;
-  inset-block-start: calc(var(--lane) * var(--row) + 1.4rem);
-  height: var(--bar);
-  background: color-mix(in srgb, var(--s-committed) 20%, transparent);
-  border: 2px solid var(--s-committed);
-  border-radius: 4px;
+  z-index: 1;
+  height: 1.9rem;
+  border-width: 2px;
+  font-weight: 700;
 }
 
-.open {
-  border-style: dashed;
-  border-inline-end: 0;
+.bar > b {
+  inset: auto auto calc(100% + 4px) 50%;
+  translate: -50%;
+  background: var(--surface);
+  color: var(--ink);
 }
 
 .selected {
   box-shadow: 0 0 0 3px var(--ink);
 }
 
-.label {
-  inset: auto auto calc(100% + 6px) 50%;
-  translate: -50%;
-  background: var(--surface);
-  font-weight: 600;
-  line-height: 1.2;
+.instant {
+  bottom: 2.25rem;
+  width: 1.9rem;
+  margin-inline-start: -0.95rem;
+  background: linear-gradient(var(--accent) 0 0) center / 3px 100% no-repeat;
 }
 
-.point {
+.instant::before {
   position: absolute;
-  inset-block: calc(var(--lane) * var(--row) + 1.4rem + var(--bar) / 2) 2.5rem;
-  border-inline-start: 1.5px dotted var(--ink);
-}
-
-.point::before {
-  position: absolute;
-  inset: -5px auto auto -6px;
-  border: 5px solid var(--ink);
+  z-index: 2;
+  inset: 0 0 auto;
+  background: var(--accent);
   border-radius: 50%;
-  content: '';
+  color: var(--on-solid);
+  line-height: 1.9rem;
+  text-align: center;
+  content: '↔';
 }
 
-.copy {
+.zones {
   position: absolute;
   inset: auto 0 0;
-  display: grid;
-  place-items: center;
-  height: 2.5rem;
-  background: var(--surface);
-  border: 1.5px dashed var(--line-strong);
+  height: 1.9rem;
+  background: var(--band);
 }
 
-.value {
-  display: grid;
-  place-items: center;
-  overflow: hidden;
-  background: var(--s-committed);
-  border-inline-start: 2px solid var(--surface);
-  color: var(--on-solid);
+.zones > b {
+  overflow: clip;
   white-space: nowrap;
+  background: var(--s-committed);
+  box-shadow: inset -1px 0 var(--surface);
+  color: var(--on-solid);
 }
 
-.blamed {
-  background: var(--c-corrupt-wash);
-  border: 2.5px solid var(--c-corrupt);
+.time .isWrong {
+  background: var(--c-corrupt);
+  color: var(--on-solid);
 }
 
-.rule {
-  inset-block: 0 -1.25rem;
-  align-content: end;
-  padding-inline-start: 3px;
-  border-inline-start: 1px solid var(--line);
+.tick {
+  top: 100%;
+  padding: 4px 3px 0;
+  border-inline-start: 1px solid var(--line-strong);
 }
 
-@container figure (width >= 40rem) {
+@container figure (width >= 34rem) {
   .sheet {
+    --names: 5.75rem;
+
     font-size: var(--text-ui);
-  }
-
-  .name {
-    width: auto;
-  }
-
-  .time {
-    inset-inline-start: 6rem;
   }
 }
 </style>

@@ -9,6 +9,7 @@
 // 3. Within a millisecond, invocations are ordered before responses. Such calls overlap, because
 //    their real order cannot be observed.
 // 4. A call without a response has an unknown outcome, and its client makes no further calls.
+// 5. A history begins with its two puts.
 
 import { HistoryBuilder, type Operation, TICKS_PER_MS } from '../../../kit/engine.ts';
 
@@ -22,25 +23,22 @@ export interface EditableCall {
   readonly toMs: number | null;
 }
 
+export type Calls = readonly EditableCall[];
 export type End = 'call' | 'answer';
 
 const KEY = 'x';
 export const LINE_MS = 16;
 
-const put = (client: string, value: string, fromMs: number, toMs: number | null): EditableCall => ({
-  client,
-  kind: 'put',
-  value,
-  fromMs,
-  toMs,
-});
-const get = (client: string, value: string | null, fromMs: number, toMs: number): EditableCall => ({
-  client,
-  kind: 'get',
-  value,
-  fromMs,
-  toMs,
-});
+const callOf =
+  (kind: EditableCall['kind']) =>
+  (client: string, value: string, fromMs: number, toMs: number | null): EditableCall => ({
+    client,
+    kind,
+    value,
+    fromMs,
+    toMs,
+  });
+const [put, get] = [callOf('put'), callOf('get')];
 
 /** Preset histories, named after what happens in them. */
 export const NAMED = {
@@ -70,13 +68,23 @@ export const NAMED = {
     get('c', '2', 6, 8),
     get('c', '1', 10, 12),
   ],
-} as const satisfies Readonly<Record<string, readonly EditableCall[]>>;
+} as const satisfies Readonly<Record<string, Calls>>;
 
 export type HistoryName = keyof typeof NAMED;
 export const NAMES = Object.keys(NAMED) as HistoryName[];
 
+/** A call without a response lasts beyond every other call. */
+export function endOf({ toMs }: EditableCall): number {
+  return toMs ?? LINE_MS + 1;
+}
+
+/** Returns the time during a call that is nearest to `ms`. */
+export function within(call: EditableCall, ms: number): number {
+  return Math.min(Math.max(ms, call.fromMs), endOf(call));
+}
+
 /** Converts the calls to the checker's input. */
-export function historyOf(calls: readonly EditableCall[]): readonly Operation[] {
+export function historyOf(calls: Calls): readonly Operation[] {
   const ends = calls.flatMap(({ fromMs, toMs }, index) => [
     { ms: fromMs, isAnswer: 0, index },
     ...(toMs === null ? [] : [{ ms: toMs, isAnswer: 1, index }]),
@@ -99,7 +107,7 @@ export function historyOf(calls: readonly EditableCall[]): readonly Operation[] 
  * another call of the same client.
  */
 export function rangeOf(
-  calls: readonly EditableCall[],
+  calls: Calls,
   index: number,
   end: End,
 ): readonly [fromMs: number, toMs: number] {
@@ -116,12 +124,7 @@ export function rangeOf(
 }
 
 /** Moves one end of a call. Returns undefined if the new position is not allowed. */
-export function moved(
-  calls: readonly EditableCall[],
-  index: number,
-  end: End,
-  byMs: number,
-): readonly EditableCall[] | undefined {
+export function moved(calls: Calls, index: number, end: End, byMs: number): Calls | undefined {
   const call = calls[index];
   const ms = end === 'call' ? call?.fromMs : call?.toMs;
   if (call === undefined || ms === undefined || ms === null) return undefined;
@@ -132,17 +135,13 @@ export function moved(
 }
 
 /** Changes the result of a read. Returns undefined if the call is not a read. */
-export function answered(
-  calls: readonly EditableCall[],
-  index: number,
-  value: string | null,
-): readonly EditableCall[] | undefined {
+export function answered(calls: Calls, index: number, value: string | null): Calls | undefined {
   const call = calls[index];
   return call?.kind === 'get' ? calls.with(index, { ...call, value }) : undefined;
 }
 
 /** Returns the possible results of a read: null, or any written value. */
-export function answersOf(calls: readonly EditableCall[]): (string | null)[] {
+export function answersOf(calls: Calls): (string | null)[] {
   return [null, ...new Set(calls.filter(({ kind }) => kind === 'put').map(({ value }) => value))];
 }
 

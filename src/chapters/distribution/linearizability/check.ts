@@ -7,11 +7,12 @@ import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';
 import { breakLease, SLOW_PPM } from './lease-scenario.ts';
-import { judge, verdictCaption } from './verdict.ts';
+import { inMs, judge } from './verdict.ts';
 
 export function breaksLease({ entries, state }: ClusterResult): Verdict {
-  const { verdict, operations } = judge(entries);
-  if (verdict.verdict === 'not linearizable') return correct(verdictCaption(verdict, operations));
+  const { verdict } = judge(entries);
+  if (verdict.verdict === 'not linearizable')
+    return correct(`Not linearizable: ${inMs(verdict.contradiction.reason)}`);
   if (verdict.verdict === 'unknown')
     return undecided('There are too many operations to check. Start over with fewer.');
   return incorrect(`All ${operations.length} operations fit into one order. ${why(state)}`);

@@ -3,10 +3,8 @@
 
 import { integer, matching, oneOf } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
-import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { callText, type EditableCall, type HistoryName, LINE_MS, moved, NAMES } from './calls.ts';
-import { verdictCaption, verdictSteps } from './verdict.ts';
+import { type HistoryName, LINE_MS, moved, NAMES } from './calls.ts';
+import { EDITOR_EVENTS, narrate } from './story.ts';
 import {
   type EditorAction,
   type EditorEvent,
@@ -31,12 +29,17 @@ export const OVERLAP: EditorAction = { do: 'move', call: 3, end: 'call', byMs: -
 
 export const editor = defineScenario<EditorWorld, EditorAction, EditorState, EditorEvent>({
   id: 'linearizability',
+  version: 2,
   script: [LOAD, CHECK, OVERLAP],
   create: (context) => new EditorWorld(context),
   actions: {
     pick: named,
     load: named,
-    check: 'Check',
+    check: 'Try every instant',
+    place: {
+      label: ({ put, tenths }) => `Put ${put + 1} takes effect at ${tenths / 10} ms`,
+      fields: { put: integer(0, 1), tenths: integer(0, 10 * (LINE_MS + 1)) },
+    },
     move: {
       label: ({ call, end, byMs }) =>
         `Call ${call + 1} ${VERBS[end]} ${byMs < 0 ? 'earlier' : 'later'}`,
@@ -50,26 +53,15 @@ export const editor = defineScenario<EditorWorld, EditorAction, EditorState, Edi
       },
     },
   },
-  initial: { calls: [], operations: [], verdict: undefined },
+  initial: { calls: [], instants: [], verdict: undefined },
   project,
   opening: 'This history shows the operations of three clients and their results.',
   narrate,
-  events: {
-    'history.pick': () =>
-      'Each bar is an operation, from call to response. Is there an order that explains every result?',
-    'history.move'({ calls, call, end }) {
-      const edited = calls[call] as EditableCall;
-      const ms = end === 'call' ? edited.fromMs : edited.toMs;
-      return sentence`${code(callText(edited))} now ${VERBS[end]} at ${String(ms)} ms.`;
-    },
-    'history.answer': ({ calls, call }) =>
-      sentence`The read now has a different result: ${code(callText(calls[call] as EditableCall))}.`,
-    'check.verdict': ({ verdict }, { state }) => verdictCaption(verdict, state.operations),
-  },
+  events: EDITOR_EVENTS,
   buttons: buttonsOf,
   poster: () => 1,
   prompt:
-    'While client a writes 2, client b reads the new value, and then c reads the old one. Press “Check” to look for an order that explains this.',
+    'x must become 2 at one instant during a’s put. Drag that instant. Can it explain both that b reads 2, and that c then reads 1?',
 });
 
 /** Offers to check the history, and then to move its last read into and out of an overlap. */
@@ -85,18 +77,4 @@ function buttonsOf({ calls, verdict }: EditorState): ActionButton<EditorAction>[
     move(-STEP_MS, 'earlier'),
     { ...move(STEP_MS, 'later'), isSuggested: verdict?.verdict === 'linearizable' },
   ];
-}
-
-function narrate(passage: Passage<EditorAction, EditorState, EditorEvent>): StepDrafts {
-  const edit = passage.entries.find(({ event }) => event.type !== 'check.verdict');
-  const { verdict, operations } = passage.after;
-  const edited = edit && {
-    caption: passage.describe(edit),
-    at: edit,
-    focus: 'history',
-    code: 'edit',
-  };
-  if (!verdict)
-    return [edited ?? { caption: 'The history is unchanged.', focus: 'history', code: 'nothing' }];
-  return [edited, ...verdictSteps(verdict, operations, passage.find('check.verdict'))];
 }

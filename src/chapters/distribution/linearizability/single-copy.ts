@@ -1,76 +1,63 @@
-// Lays out the edited history, and converts the checker's order into the values of a single copy.
+// The single copy that would have to explain a history, given the instant at which each put takes
+// effect. A read fits if the copy has its result at some time during the read.
+//
+//     put x = 2      [────●──────]
+//     get x → 2         [───]           fits
+//     get x → 1               [───]     wrong
+//     copy        1 1 1 1 2 2 2 2 2
+//
+// A history is linearizable exactly if some instants leave no read wrong.
 
-import type { HistoryBar, HistoryShape } from '../../../kit/draw/client-history.ts';
-import { drawHistory, type Operation } from '../../../kit/engine.ts';
-import type { EditorState } from './world.ts';
+import { type Calls, type EditableCall, endOf } from './calls.ts';
 
-/** A stand-in verdict for drawing a history that hasn't been checked. */
-const NOT_CHECKED = { verdict: 'unknown', keys: [], steps: 0 } as const;
+/** The instants of the two puts, in milliseconds. */
+export type Instants = readonly number[];
 
-/** Returns the history's bars, in lanes whose order stays fixed while calls move past each other. */
-export function pictureOf({
-  calls,
-  operations,
-  verdict,
-}: EditorState): Pick<HistoryShape, 'lanes' | 'bars'> {
-  const lanes = [...new Set(calls.map(({ client }) => client))];
-  const laneOf = (id: number) =>
-    lanes.indexOf(operations.find((one) => one.id === id)?.client ?? '');
-  const { bars } = drawHistory(operations, verdict ?? NOT_CHECKED, { all: true });
-  return {
-    lanes,
-    bars: bars.map((bar) => ({ ...bar, lane: laneOf(bar.id) })),
-  };
+/** An interval for the second put's instant, throughout which the same reads are wrong. */
+export interface Zone {
+  readonly fromMs: number;
+  toMs: number;
+  readonly wrong: Calls;
 }
 
-export interface CopyTimeline {
-  /** The linearization points, in order. Empty unless the history is linearizable. */
-  readonly points: readonly {
-    readonly id: number;
-    readonly lane: number;
-    readonly ticks: number;
-  }[];
-  readonly values: readonly { value: string; fromTicks: number; toTicks: number }[];
-}
-
-export function copyOf(
-  bars: readonly HistoryBar[],
-  operations: readonly Operation[],
-  endTicks: number,
-): CopyTimeline {
-  if (bars.some(({ mark }) => mark !== 'none')) return { points: [], values: [] };
-  const placed = bars
-    .flatMap(({ id, lane, point, fromTicks, toTicks = endTicks }) =>
-      point ? [{ id, lane, fromTicks, toTicks, ...point }] : [],
-    )
-    .sort((a, b) => a.number - b.number);
-  const points = placed.map((one) => ({ id: one.id, lane: one.lane, ticks: spread(one, placed) }));
-  const writes = points.flatMap(({ id, ticks }) => {
-    const call = operations.find((one) => one.id === id)?.call;
-    return call?.kind === 'put' ? [{ value: `${call.key} = ${call.value}`, fromTicks: ticks }] : [];
+/** Returns the copy's values over time, and the reads that contradict them. */
+export function copyOf(calls: Calls, instants: Instants) {
+  const puts = instants.map((fromMs, put) => ({ value: calls[put]!.value, fromMs }));
+  // Puts at the same instant may take effect in either order.
+  const copies = [puts, puts.toReversed()].map((order) => {
+    const changes = [{ value: null, fromMs: 0 }, ...order.toSorted((a, b) => a.fromMs - b.fromMs)];
+    const spans = changes.map((one, i) => ({ ...one, toMs: changes[i + 1]?.fromMs ?? Infinity }));
+    const fits = (read: EditableCall) =>
+      spans.some((s) => s.value === read.value && s.fromMs <= endOf(read) && read.fromMs <= s.toMs);
+    return { spans, wrong: calls.filter((call) => call.kind === 'get' && !fits(call)) };
   });
-  const values = writes.map((one, at) => ({
-    ...one,
-    toTicks: writes[at + 1]?.fromTicks ?? endTicks,
-  }));
-  return { points, values };
+  return copies.toSorted((a, b) => a.wrong.length - b.wrong.length)[0]!;
 }
 
-interface Placed {
-  readonly ticks: number;
-  readonly fromTicks: number;
-  readonly toTicks: number;
-}
-
-/** Separates points at the same instant, keeping them in order and inside their bars. */
-function spread(point: Placed, all: readonly Placed[]): number {
-  const { ticks } = point;
-  const tied = all.filter((one) => one.ticks === ticks);
-  if (tied.length === 1) return ticks;
-  const room = all.map((one) =>
-    one.ticks === ticks
-      ? Math.min(ticks - one.fromTicks, one.toTicks - ticks)
-      : Math.abs(one.ticks - ticks) / 2,
+/** Returns the middle one of the choices that leave the fewest reads wrong. */
+export function bestInstants(calls: Calls): Instants {
+  const choices = instantsOf(calls[0]!, 2).flatMap((first) =>
+    instantsOf(calls[1]!, 2).map((second) => [first, second]),
   );
-  return ticks + 0.6 * Math.min(...room) * ((2 * tied.indexOf(point)) / (tied.length - 1) - 1);
+  const byCount = Object.groupBy(choices, (one) => copyOf(calls, one).wrong.length);
+  const best = Object.values(byCount)[0]!;
+  return best[best.length >> 1]!;
+}
+
+/** Divides the second put into zones, while the first put keeps its instant. */
+export function zonesOf(calls: Calls, firstMs: number): Zone[] {
+  const zones: Zone[] = [];
+  for (const ms of instantsOf(calls[1]!, 10)) {
+    const { wrong } = copyOf(calls, [firstMs, ms]);
+    const last = zones.at(-1);
+    if (last?.wrong.length === wrong.length && wrong.every((read) => last.wrong.includes(read)))
+      last.toMs = ms;
+    else zones.push({ fromMs: ms, toMs: ms, wrong });
+  }
+  return zones;
+}
+
+function instantsOf(put: EditableCall, perMs: number): number[] {
+  const length = (endOf(put) - put.fromMs) * perMs + 1;
+  return Array.from({ length }, (_, nth) => (put.fromMs * perMs + nth) / perMs);
 }

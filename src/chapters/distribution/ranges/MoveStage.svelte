@@ -30,6 +30,7 @@ const event = $derived((progress() ?? 1) < span[1]! ? player.entry?.event : unde
 const before = $derived(player.stateAt(Math.max(player.cursor - 1, 0)));
 const now = $derived(event && ON_ARRIVAL.includes(event.type) ? before : player.state);
 const flights = $derived(event ? flightsOf(event, player.state) : []);
+const written = $derived(now.write ? `${now.key} = ${now.write.value}` : '');
 const selected = $derived(existingKey(now.key));
 
 const joinerOf = (range: number) =>
@@ -67,7 +68,6 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
   {const keys = $derived(RANGES[range]!)}
   {const isOwner = $derived(now.owners[range] === node)}
   {const isJoining = $derived(joinerOf(range) === node)}
-  {const hasData = $derived(now.stores[node]?.[keys[0]] !== undefined)}
   {const from = $derived(isJoining && event?.type === 'range.copy' ? `owned-${range}` : undefined)}
   <div
     class={['slot', { shape: isOwner || isJoining }]}
@@ -76,7 +76,7 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
     style:--hue={HUES[range]}
   >
     <div class="tiles ui-equal" {@attach travel(progress, { from, span })}>
-      {#each hasData ? keys : [] as key (key)}
+      {#each keys.filter((key) => now.stores[node]?.[key]) as key (key)}
         <span class="tile entry-card ui-center">
           <b>{key}</b>{now.stores[node]?.[key]}
           {#if isOwner || isJoining}{@render button({ do: 'read', key })}{/if}
@@ -101,28 +101,21 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
     </Server>
   </div>
   <div class="writer">
-    <Laptop
-      name="Client m"
-      call={now.write ? `${now.key} = ${now.write.value}` : ''}
-      stage={now.write ? (now.write.nodes.length > 0 ? 'written' : 'writing') : 'writer'}
-      part="writer"
-    />
+    <Laptop name="Client m" call={written} stage="writer" part="writer" />
     {@render button({ do: 'write', key: selected })}
   </div>
   <svg aria-hidden="true">
     {#each STORAGE as node, column (node)}
       {const message = $derived(messageAt(node, now) ?? messageAt(node, player.state))}
-      {#if message}
-        {const x1 = $derived(message.tone === 'write' ? '50%' : '16%')}
-        <line {x1} x2="{16 + 34 * column}%" y2="75%" data-tone={message.tone} />
-      {/if}
+      {const x1 = $derived(message?.concept === 'durable' ? '50%' : '16%')}
+      {#if message}<line {x1} x2="{16 + 34 * column}%" y2="75%" />{/if}
     {/each}
   </svg>
   {#each STORAGE as node (node)}
     {const message = $derived(messageAt(node, now))}
     <div class="storage">
       <p class="port ui-center" data-part="port-{node}">
-        {#if message}<b class="pill" data-tone={message.tone}>{message.text}</b>{/if}
+        {#if message}<b class="pill shape" data-concept={message.concept}>{message.text}</b>{/if}
       </p>
       <Server
         {node}
@@ -135,9 +128,9 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
       </Server>
     </div>
   {/each}
-  {#each flights as { text, tone, from, to } (from + to)}
+  {#each flights as { text, concept, from, to } (from + to)}
     <p class="ui-center" aria-hidden="true" {@attach travel(progress, { from, to, span })}>
-      <b class="pill" data-tone={tone}>{text}</b>
+      <b class="pill shape" data-concept={concept}>{text}</b>
     </p>
   {/each}
 </div>
@@ -174,9 +167,7 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
 }
 
 .writer {
-  align-self: center;
-  height: 4.4rem;
-  margin-inline: 8%;
+  margin: 1.3rem 8%;
 }
 
 .map {
@@ -198,10 +189,8 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
   padding-inline: 3%;
 }
 
-.isStale,
-.pill[data-tone='trouble'] {
+.isStale {
   background: var(--c-corrupt);
-  border-color: var(--c-corrupt);
   color: var(--on-solid);
 }
 
@@ -209,9 +198,6 @@ svg {
   grid-column: 1 / -1;
   width: 100%;
   height: 4rem;
-}
-
-line {
   stroke: var(--line-strong);
   stroke-width: 2.5;
 }
@@ -223,22 +209,10 @@ line {
 
 .pill {
   padding-inline: 0.6em;
-  background: var(--surface);
-  border: 2px solid var(--ink);
+  border-width: 2px;
   border-radius: 1rem;
   line-height: 1.35rem;
   white-space: nowrap;
-}
-
-.pill[data-tone='value'] {
-  background: var(--s-committed);
-  border-color: var(--s-committed);
-  color: var(--on-solid);
-}
-
-.pill[data-tone='write'] {
-  background: var(--ink);
-  color: var(--on-solid);
 }
 
 .slot {

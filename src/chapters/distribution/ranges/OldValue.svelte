@@ -29,7 +29,5 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   stageHeight="21rem"
   {children}
 >
-  {#snippet stage(player)}
-    <MoveStage {player} />
-  {/snippet}
+  {#snippet stage(player)}<MoveStage {player} />{/snippet}
 </FigureExercise>

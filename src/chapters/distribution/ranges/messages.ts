@@ -7,7 +7,7 @@ import type { RangesEvent } from './world.ts';
 
 interface Message {
   readonly text: string;
-  readonly tone?: 'value' | 'trouble' | 'write';
+  readonly concept?: 'committed' | 'corrupt' | 'durable';
 }
 
 /** A message that travels between two parts of the drawing. */
@@ -18,17 +18,20 @@ export function messageAt(
   node: number,
   { key, requests, read, write }: RangesState,
 ): Message | undefined {
-  if (write?.nodes.includes(node)) return { text: `${key} = ${write.value}`, tone: 'write' };
+  if (write?.nodes.includes(node)) return { text: `${key} = ${write.value}`, concept: 'durable' };
   const request = requests.findLast((one) => one.node === node);
   if (!request?.response) return request && { text: `get ${key}` };
-  if (request.response === 'moved') return { text: 'moved', tone: 'trouble' };
-  if (read?.isOld) return { text: `${key} = ${read.value}, old`, tone: 'trouble' };
-  return { text: read?.value === null ? 'no such key' : `${key} = ${read?.value}`, tone: 'value' };
+  if (request.response === 'moved') return { text: 'moved', concept: 'corrupt' };
+  const text = read?.value === null ? 'no such key' : `${key} = ${read?.value}`;
+  return read?.isOld
+    ? { text: `${text}, old`, concept: 'corrupt' }
+    : { text, concept: 'committed' };
 }
 
 export function flightsOf(event: RangesEvent, after: RangesState): Flight[] {
-  const { key, requests, write } = after;
+  const { key, requests } = after;
   const range = rangeOf(key);
+  const asked = requests.at(-1)?.node ?? 0;
   const at = (node: number) => messageAt(node, after)!;
   switch (event.type) {
     case 'map.switch':
@@ -36,16 +39,14 @@ export function flightsOf(event: RangesEvent, after: RangesState): Flight[] {
     case 'client.ask':
       return [{ ...at(event.node), from: `cache-${range}`, to: `port-${event.node}` }];
     case 'client.moved':
-    case 'client.read': {
-      const node = requests.at(-1)!.node!;
-      return [{ ...at(node), from: `port-${node}`, to: 'reader' }];
-    }
+    case 'client.read':
+      return [{ ...at(asked), from: `port-${asked}`, to: 'reader' }];
     case 'client.locate':
       return [{ text: `where is ${key}?`, from: `cache-${range}`, to: `map-${range}` }];
     case 'client.learn':
       return [{ text: `on ${letterOf(event.node)}`, from: `map-${range}`, to: `cache-${range}` }];
     case 'client.write':
-      return [{ text: `${key} = ${write!.value}`, tone: 'write', from: 'writer', to: 'node-1' }];
+      return [{ text: `put ${key}`, concept: 'durable', from: 'writer', to: 'node-1' }];
     case 'range.write':
       return event.nodes.map((node) => ({ ...at(node), from: 'node-1', to: `port-${node}` }));
     default:

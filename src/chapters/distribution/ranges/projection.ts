@@ -5,11 +5,10 @@ import type { Recorded } from '../../../kit/engine.ts';
 import { KEY, rangeOf } from './keys.ts';
 import type { RangesEvent, Stores } from './world.ts';
 
-/** A request by client k, and its response. */
-export interface ClientRequest {
-  /** The recipient. Undefined for the coordinator. */
+/** A request by client k to a storage server, or else to the coordinator. */
+interface ClientRequest {
   readonly node?: number;
-  readonly response?: 'moved' | 'value' | 'map';
+  readonly response?: 'moved' | 'value';
 }
 
 export interface RangesState {
@@ -54,7 +53,7 @@ export function project(state: RangesState, { event }: Recorded<RangesEvent>): R
       return { ...state, stores: event.stores };
     case 'map.switch': {
       const owners = state.owners.with(rangeOf(event.key), event.node);
-      return { ...state, ...(isIdle(state) && IDLE), owners, joining: undefined };
+      return { ...state, ...(state.read && IDLE), owners, joining: undefined, write: undefined };
     }
     case 'client.begin':
       return { ...state, ...IDLE, key: event.key };
@@ -65,24 +64,20 @@ export function project(state: RangesState, { event }: Recorded<RangesEvent>): R
     case 'client.moved':
       return respond(state, 'moved');
     case 'client.learn':
-      return {
-        ...respond(state, 'map'),
-        cached: state.cached.with(rangeOf(state.key), event.node),
-      };
-    case 'client.read':
-      return { ...respond(state, 'value'), read: { value: event.value, isOld: event.isOld } };
+      return { ...state, cached: state.cached.with(rangeOf(state.key), event.node) };
+    case 'client.read': {
+      // A client that finds the owner without a lookup has still discarded its cached location.
+      const isCached = state.cached[rangeOf(state.key)] === state.requests.at(-1)?.node;
+      const cached = isCached ? state.cached : state.cached.with(rangeOf(state.key), 0);
+      return { ...respond(state, 'value'), cached, read: event };
+    }
     case 'client.write':
       return { ...state, ...IDLE, key: event.key, write: { value: event.value, nodes: [] } };
     case 'range.write':
-      return { ...state, stores: event.stores, write: { ...state.write!, nodes: event.nodes } };
+      return { ...state, stores: event.stores, write: event };
   }
 }
 
-/** Reports whether the latest read or write has finished. */
-function isIdle({ read, write }: RangesState): boolean {
-  return read !== undefined || !!write?.nodes.length;
-}
-
-function respond(state: RangesState, response: 'moved' | 'value' | 'map'): RangesState {
+function respond(state: RangesState, response: 'moved' | 'value'): RangesState {
   return { ...state, requests: state.requests.with(-1, { ...state.requests.at(-1), response }) };
 }

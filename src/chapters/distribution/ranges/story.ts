@@ -20,8 +20,10 @@ const STEP_MS_MIN = 2000;
 export function narrate(passage: RangesPassage): StepDrafts {
   const steps: StepDraft[] = [];
   let legs: Recorded<RangesEvent>[] = [];
-  for (const entry of passage.entries) {
-    if (entry.event.type !== 'client.begin' && entry.event.type !== 'map.join') legs.push(entry);
+  // An earlier move completes at once, like any action that a press cuts short.
+  const joinedAt = passage.find('map.join')?.index ?? -1;
+  for (const entry of passage.entries.filter(({ index }) => index > joinedAt)) {
+    if (entry.event.type !== 'client.begin') legs.push(entry);
     const step = stepEndingAt(entry, passage);
     if (!step) continue;
     const legMs = step.name === 'Copy' ? COPY_LEG_MS : LEG_MS;
@@ -41,16 +43,15 @@ function stepEndingAt(
   passage: RangesPassage,
 ): Partial<StepDraft> | undefined {
   const { event } = entry;
-  const { joining, requests, key, ...state } = passage.stateBefore(entry);
+  const state = passage.stateBefore(entry);
+  const { joining, requests, key } = state;
   const range = rangeOf(key);
-  const next = passage.entries[entry.index + 1 - passage.first]?.event.type;
-  const copy = joining && {
-    name: 'Copy',
-    phrase: `${letterOf(joining.node)} copies while ${letterOf(state.owners[rangeOf(joining.key)]!)} still serves`,
-  };
+  const isCopying = joining !== undefined && passage.find('range.copy') !== undefined;
+  const serving = `copies while ${letterOf(ownerOf(state))} still serves`;
+  const copy = isCopying && { name: 'Copy', phrase: `${letterOf(joining.node)} ${serving}` };
   switch (event.type) {
     case 'range.copy':
-      return { ...copy, focus: 'copy', isDetail: next === 'client.begin' };
+      return { ...copy, focus: 'copy', isDetail: !!passage.find('client.begin') };
     case 'range.write': {
       const phrase = `A new write reaches ${event.nodes.length > 1 ? 'both servers' : 'the owner'}`;
       return { name: 'Write', phrase, focus: event.nodes.map((node) => `slot-${node}-${range}`) };
@@ -60,25 +61,19 @@ function stepEndingAt(
       const phrase = `The map switches to ${letterOf(event.node)}`;
       return { name: 'Switch', phrase, focus: [`map-${moved}`, `slot-${event.node}-${moved}`] };
     }
-    case 'client.moved':
-      return {
-        name: 'Redirect',
-        phrase: `The stale cache sends k to ${letterOf(event.node)}`,
-        focus: [`cache-${range}`, `node-${event.node}`],
-      };
+    case 'client.moved': {
+      const isDetail = isCopying || entry !== passage.all('client.moved').at(-1);
+      const phrase = 'Client k follows its stale cache';
+      return { name: 'Redirect', phrase, focus: `cache-${range}`, isDetail };
+    }
     case 'client.learn':
       return { name: 'Locate', focus: [`map-${range}`, `cache-${range}`], isDetail: true };
     case 'client.read': {
       const node = requests.at(-1)!.node!;
       const focus = `slot-${node}-${range}`;
-      const hasLookup = requests.some(({ response }) => response === 'map');
-      if (requests.some(({ response }) => response === 'moved'))
-        return {
-          name: 'Retry',
-          phrase: `Client k ${hasLookup ? 'looks up and tries' : 'retries on'} ${letterOf(node)}`,
-          focus,
-        };
-      if (copy && passage.find('range.copy')) return { ...copy, focus };
+      if (copy) return { ...copy, focus };
+      if (requests[0]?.response === 'moved')
+        return { name: 'Retry', phrase: `Client k finds ${letterOf(node)}, and retries`, focus };
       return { name: 'Read', phrase: `Client k reads from ${letterOf(node)}`, focus };
     }
     default:
@@ -96,8 +91,8 @@ export const RANGES_EVENTS: Descriptions<RangesEvent, RangesState> = {
   'client.begin': ({ key }) => sentence`Client k wants to read ${code(key)}.`,
   'client.ask': ({ node }, { state }) =>
     sentence`Client k asks ${letterOf(node)} for ${code(state.key)}.`,
-  'client.moved': ({ node }) =>
-    `Client k follows its cache to ${letterOf(node)}, which does not own the range and responds with “moved”.`,
+  'client.moved': ({ node }, { state }) =>
+    `Client k ${state.requests.length > 1 ? `also tries ${letterOf(node)}` : `follows its cache to ${letterOf(node)}`}, which no longer owns the range and responds with “moved”.`,
   'client.locate': (_, { state }) =>
     sentence`Client k asks the coordinator which server has ${code(state.key)}.`,
   'client.learn': ({ node }, { state }) =>
@@ -110,13 +105,13 @@ export const RANGES_EVENTS: Descriptions<RangesEvent, RangesState> = {
     if (isOld)
       return sentence`${server} returns ${{ concept: 'corrupt', text: `${value}, a stale value` }}, because it missed the write of ${stores[ownerOf(state)]![key]!} and didn’t check that it owns the range.`;
     const result = `${server} returns ${value}, the latest value.`;
-    if (requests.some(({ response }) => response === 'moved'))
+    if (requests[0]?.response === 'moved')
       return `${result} The move stopped no client, and the stale cache cost only ${plural(requests.length - 1, 'extra request')}.`;
     if (joining && rangeOf(joining.key) === rangeOf(key))
       return `${result} It serves every read until the map switches to ${letterOf(joining.node)}.`;
     return `${result} Client k ${requests.length > 1 ? 'has cached the location' : 'needed no lookup'}.`;
   },
   'client.write': ({ key, value }) => sentence`Client m writes ${code(`${key} = ${value}`)}.`,
-  'range.write': ({ nodes }, { state: { key, write } }) =>
-    sentence`Client m writes ${code(`${key} = ${write!.value}`)}. The log delivers the write ${nodes.length > 1 ? `to both ${lettersText(nodes)}, so the copy stays current` : `only to ${lettersText(nodes)}, which owns the range`}.`,
+  'range.write': ({ nodes, value }, { state: { key } }) =>
+    sentence`Client m writes ${code(`${key} = ${value}`)}. The log delivers the write ${nodes.length > 1 ? `to both ${lettersText(nodes)}, so the copy stays current` : `only to ${lettersText(nodes)}, which owns the range`}.`,
 };

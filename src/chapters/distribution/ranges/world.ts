@@ -25,8 +25,8 @@ const WRITER = FIRST_CLIENT + 1;
 const FIRST_VALUE = 10;
 /** Longer than the interval between a storage server's syncs. */
 const SYNC_TICKS = 120 * TICKS_PER_MS;
-/** Longer than any message takes. */
-const DELIVERY_TICKS = 2 * TICKS_PER_MS;
+/** Longer than the messages of a write or a copy take. */
+const DELIVERY_TICKS = 10 * TICKS_PER_MS;
 
 interface Move {
   readonly do: 'move';
@@ -61,7 +61,7 @@ export type RangesEvent =
   | { readonly type: 'client.read'; readonly value: number | null; readonly isOld: boolean }
   | { readonly type: 'client.write'; readonly key: string; readonly value: number }
   /** The log has delivered a write to these servers. */
-  | { readonly type: 'range.write'; readonly nodes: readonly number[]; readonly stores: Stores };
+  | { readonly type: 'range.write'; value: number; nodes: readonly number[]; stores: Stores };
 
 export class RangesWorld {
   readonly #cluster: SmallCluster;
@@ -113,7 +113,7 @@ export class RangesWorld {
     this.#put(key, value);
     const stores = this.#stores;
     const nodes = STORAGE.filter((node) => stores[node]![key] === value);
-    this.#trace({ type: 'range.write', nodes, stores });
+    this.#trace({ type: 'range.write', value, nodes, stores });
   }
 
   #put(key: string, value: number): void {
@@ -128,25 +128,20 @@ export class RangesWorld {
     if (!this.#cluster.ranges[rangeOf(key)]!.copies.some(({ node }) => node === to)) {
       const [read, write] = [() => this.#read(key), () => this.#write(key)];
       const copy = () => this.#copy(key, to);
-      const finish = () => this.#runUntil(() => this.#cluster.holderOf(key) === to);
+      const finish = () => this.#cluster.run(SYNC_TICKS);
       this.#tasks = hasTraffic ? [copy, read, write, finish, read] : [copy, finish];
     }
     while (this.#tasks.length > 0 && this.#eventCount < end) this.#tasks.shift()!();
   }
 
   #copy(key: string, to: number): void {
-    // Completes any earlier move and any pending sync, which would cut this move short.
-    this.#cluster.run(SYNC_TICKS);
+    // Completes any earlier move and the syncs that follow it, which would cut this move short.
+    this.#cluster.run(3 * SYNC_TICKS);
     this.#cluster.request(WRITER, { admin: 'move', key, from: this.#cluster.holderOf(key), to });
     this.#joining = { key, node: to };
     this.#trace({ type: 'map.join', ...this.#joining });
-    const isCopied = () => this.#server(to).replicas.some((one) => !one.serves && !one.copiedTo);
-    this.#runUntil(isCopied);
+    this.#cluster.run(DELIVERY_TICKS);
     this.#trace({ type: 'range.copy', stores: this.#stores });
-  }
-
-  #runUntil(isDone: () => boolean): void {
-    while (!isDone()) this.#cluster.simulator.step();
   }
 
   #onEvent(event: WorldEvent): void {
@@ -169,14 +164,11 @@ export class RangesWorld {
     this.#trace(name === 'read' ? { type: 'client.ask', node: to } : { type: 'client.locate' });
   }
 
-  #server(node: number): StorageView {
-    return this.#cluster.simulator.node(node).program as StorageView;
-  }
-
   get #stores(): Stores {
     const valuesOn = (node: number) =>
       KEYS.flatMap((key) => {
-        const value = this.#server(node).store?.get(userKey(utf8(key)));
+        const { store } = this.#cluster.simulator.node(node).program as StorageView;
+        const value = store?.get(userKey(utf8(key)));
         return value ? [[key, Number.parseInt(text(value), 10)]] : [];
       });
     return Object.fromEntries(STORAGE.map((node) => [node, Object.fromEntries(valuesOn(node))]));

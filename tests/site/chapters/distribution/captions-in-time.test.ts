@@ -96,4 +96,3 @@ test('distribution/membership: both configuration entries can be followed', () =
   const frames = framesOf(membership, act(configure({ voters: [1, 2, 3, 4, 5] })));
   expect(shortestFlightMs(frames, 'append')).toBeGreaterThan(VISIBLE_MS_MIN);
 });
-

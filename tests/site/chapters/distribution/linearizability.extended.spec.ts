@@ -12,21 +12,55 @@ import {
   verdictOf,
 } from '../../../support/browser/figure.ts';
 import { watchForTrouble } from '../../../support/browser/pages.ts';
-import { mentioning } from '../../../support/captions.ts';
 
 const PAGE = 'distribution/linearizability/';
 
+const wrongReads = (root: Locator) => root.locator('.bar.isWrong');
 const stamp = (root: Locator) => root.locator('.stamp');
 
 test('overlapping reads fit a single copy', { tag: '@phone' }, async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'linearizability');
-  await press(root.getByRole('button', { name: 'Check' }), hasTouch);
+  await press(root.getByRole('button', { name: 'Try every instant' }), hasTouch);
   await toTheEnd(root);
-  await expect(root.locator('.copy')).toContainText('No order');
+  await expect(root.locator('.zones > b')).toHaveText(['c', 'b, c', 'b']);
   await press(root.getByRole('button', { name: 'c starts earlier' }), hasTouch);
   await toTheEnd(root);
-  await expect(root.locator('.value')).toHaveText(['x = 1', 'x = 2']);
+  await expect(root.locator('.zones > b')).toHaveText(['c', 'none', 'b']);
+  await expect(wrongReads(root)).toHaveCount(0);
+});
+
+test('the instant follows the pointer and the keys', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'linearizability');
+  const instant = root.getByRole('slider', { name: 'x becomes 2' });
+  await instant.scrollIntoViewIfNeeded();
+  const from = (await instant.boundingBox())!;
+  const to = (await root.locator('.bar').last().boundingBox())!;
+  const [start, end] = [from, to].map(({ x, width }) => ({ x: x + width / 2, y: from.y + 10 }));
+  const touches = hasTouch && (await page.context().newCDPSession(page));
+  if (touches) {
+    await touches.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [start!] });
+    await touches.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [end!] });
+  } else {
+    await page.mouse.move(start!.x, start!.y);
+    await page.mouse.down();
+    await page.mouse.move(end!.x, end!.y);
+  }
+  await expect(wrongReads(root)).toHaveText([/by client b/]);
+  if (touches)
+    await touches.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  else await page.mouse.up();
+  await expect(root.locator('.figure-caption')).toContainText('at 11 ms, b’s read of 2 is wrong');
+  await instant.focus();
+  for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowLeft');
+  await expect(instant).toHaveAttribute('aria-valuenow', '9.5');
+  await expect(wrongReads(root)).toHaveCount(2);
+  expect(trouble).toEqual([]);
 });
 
 test('an edit reverses the verdict, and a link reproduces it', {
@@ -37,17 +71,13 @@ test('an edit reverses the verdict, and a link reproduces it', {
   const root = await startFigure(page, 'linearizability');
   await root.getByRole('tab', { name: 'Edit' }).click();
   await expect(stamp(root)).toHaveText('not checked yet');
-  await root.getByRole('slider').focus();
-  await page.keyboard.press('Shift+ArrowRight');
-  await expect(stamp(root)).toHaveText('not linearizable');
-  await expect(root.locator('.figure-caption')).toContainText(mentioning('c', 'x = 1'));
 
   const earlier = root.getByRole('button', { name: 'start earlier' });
   await press(earlier, hasTouch);
   await expect(stamp(root)).toHaveText('not linearizable');
   await press(earlier, hasTouch);
   await expect(stamp(root)).toHaveText('linearizable');
-  await expect(root.locator('.point')).toHaveCount(4);
+  await expect(wrongReads(root)).toHaveCount(0);
 
   const there = await sharesItsMoment(root, browser);
   await expect(stamp(there)).toHaveText('linearizable');
@@ -70,10 +100,7 @@ test('histories and results can be changed by keyboard', async ({ page }) => {
   await root.getByLabel('returns', { exact: true }).selectOption('nothing');
   await expect(stamp(root)).toHaveText('not linearizable');
   await root.getByRole('button', { name: 'end earlier' }).press('Enter');
-  await expect(root.locator('.bar.selected')).toContainText('returned at 10 ms');
-  await root.getByRole('slider').focus();
-  for (let i = 0; i < 4; i++) await page.keyboard.press('Shift+ArrowLeft');
-  await expect(stamp(root)).toHaveText('linearizable');
+  await expect(root.locator('.bar.selected')).toContainText('from 8 to 10 ms');
   expect(trouble).toEqual([]);
 });
 

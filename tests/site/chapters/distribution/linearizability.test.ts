@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { checkLinearizable } from '../../../../engine/check/linearizable.ts';
 import {
+  answered,
   answersOf,
+  type Calls,
   type HistoryName,
   historyOf,
   moved,
@@ -21,8 +23,14 @@ import {
   RIGHT_CLOCKS,
 } from '../../../../src/chapters/distribution/linearizability/lease-scenario.ts';
 import { editor } from '../../../../src/chapters/distribution/linearizability/scenario.ts';
+import {
+  bestInstants,
+  copyOf,
+  zonesOf,
+} from '../../../../src/chapters/distribution/linearizability/single-copy.ts';
 import { inMs, judge } from '../../../../src/chapters/distribution/linearizability/verdict.ts';
 import type { EditorAction } from '../../../../src/chapters/distribution/linearizability/world.ts';
+import { Random } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
@@ -48,6 +56,7 @@ describe('the history editor', () => {
         { do: 'move', call: 0, end: 'call', byMs: 2 },
         { do: 'answer', call: 2, value: null },
         { do: 'answer', call: 0, value: '1' },
+        { do: 'place', put: 0, tenths: 170 },
         { do: 'move', call: 9, end: 'call', byMs: 1 },
       ],
     });
@@ -112,6 +121,8 @@ describe('the history editor', () => {
       { do: 'move', call: 0, end: 'middle', byMs: 1 },
       { do: 'move', call: 0, end: 'call', byMs: 1.5 },
       { do: 'answer', call: 0, value: 'a long value' },
+      { do: 'place', put: 2, tenths: 10 },
+      { do: 'place', put: 1, tenths: 0.5 },
       { do: 'answer', call: -1, value: null },
     ])
       expect(editor.parse(bad)).toBeUndefined();
@@ -122,6 +133,63 @@ describe('the history editor', () => {
       'c read x = 1 (5.0 ms to 6.5 ms) after all',
     );
     expect(eventCaptions(editor).join(' ')).not.toMatch(/tick/);
+  });
+});
+
+describe('the single copy', () => {
+  /** Returns the histories that a series of random edits makes from each named history. */
+  function editedHistories(editCount: number): Calls[] {
+    const random = new Random(1);
+    const below = (count: number) => random.below(count);
+    return NAMES.flatMap((name) => {
+      let calls: Calls = NAMED[name];
+      return Array.from({ length: editCount }, () => {
+        const call = below(calls.length);
+        const edited =
+          below(4) === 0
+            ? answered(calls, call, [null, '1', '2', '1', '2'][below(5)] ?? null)
+            : moved(calls, call, below(2) ? 'call' : 'answer', below(13) - 6);
+        calls = edited ?? calls;
+        return calls;
+      });
+    });
+  }
+
+  function expectAgreement(histories: readonly Calls[]): void {
+    const verdicts = new Set<boolean>();
+    for (const calls of histories) {
+      const isLinearizable = checkLinearizable(historyOf(calls)).verdict === 'linearizable';
+      const instants = bestInstants(calls);
+      const zones = zonesOf(calls, instants[0]!);
+      const history = JSON.stringify(calls);
+      expect(copyOf(calls, instants).wrong.length === 0, history).toBe(isLinearizable);
+      expect(
+        zones.some(({ wrong }) => wrong.length === 0),
+        history,
+      ).toBe(isLinearizable);
+      verdicts.add(isLinearizable);
+    }
+    expect(verdicts.size).toBe(2);
+  }
+
+  test('explains every read exactly if the checker accepts the history', () => {
+    expectAgreement(editedHistories(60));
+  });
+
+  test('agrees with the checker after many edits', { tags: 'extended' }, () => {
+    expectAgreement(editedHistories(4000));
+  });
+
+  test('lets puts that touch take effect in either order', () => {
+    const calls = moved(moved(NAMED['All at once'], 0, 'answer', -10)!, 2, 'call', 1)!;
+    const bothReadOne = answered(calls, 2, '1')!;
+    expect(copyOf(bothReadOne, [2, 2]).wrong).toEqual([]);
+    expect(checkLinearizable(historyOf(bothReadOne)).verdict).toBe('linearizable');
+  });
+
+  test('keeps an instant within its put', () => {
+    const place: EditorAction = { do: 'place', put: 1, tenths: 170 };
+    expect(resultOfRun(editor, [editor.script[0]!, place]).state.instants).toEqual([2, 13]);
   });
 });
 
@@ -159,12 +227,13 @@ describe('the exercise "break a lease"', () => {
 });
 
 describe('the narration', () => {
-  test('of the suggested press points at the two reads that conflict', () => {
+  test('of the suggested press tries every instant', () => {
     expect(sentencesOf(editor, { do: 'check' })).toMatchInlineSnapshot(`
       [
-        "b’s read returns 2 at 8 ms, so x must have become 2 by then.",
-        "c’s read starts later, at 10 ms, but returns 1.",
-        "Not linearizable: no write sets x back to 1 after it has become 2, so c’s read can’t return 1.",
+        "If x becomes 2 between 5 and 8 ms, c’s read of 1 is wrong.",
+        "If x becomes 2 between 8 and 10 ms, b’s read of 2 and c’s read of 1 are wrong.",
+        "If x becomes 2 between 10 and 13 ms, b’s read of 2 is wrong.",
+        "Not linearizable: whenever x changes, some read is wrong, so no single copy could have returned these results.",
       ]
     `);
   });

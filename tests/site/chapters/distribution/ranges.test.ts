@@ -6,10 +6,11 @@ import {
   MOVED_BY_MODULO,
   READ,
 } from '../../../../src/chapters/distribution/ranges/facts.ts';
-import { rangeOf } from '../../../../src/chapters/distribution/ranges/keys.ts';
+import { KEYS, rangeOf } from '../../../../src/chapters/distribution/ranges/keys.ts';
 import { ownerOf } from '../../../../src/chapters/distribution/ranges/projection.ts';
 import { ranges, unchecked } from '../../../../src/chapters/distribution/ranges/scenario.ts';
 import type { RangesAction } from '../../../../src/chapters/distribution/ranges/world.ts';
+import { Random } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
@@ -36,7 +37,7 @@ test.for([
 ] as const)('a read of %s finds the server of its range', ([key, nodes, value]) => {
   const { state } = resultOf(MOVE, { do: 'read', key });
   expect(state.requests.map(({ node }) => node)).toEqual(nodes);
-  expect(state.read).toEqual({ value, isOld: false });
+  expect(state.read).toMatchObject({ value, isOld: false });
 });
 
 test('the suggested move applies to the range of the key that was read', () => {
@@ -58,10 +59,15 @@ describe('a move under traffic', () => {
           const owner = ownerOf(state, joining.key);
           expect(stores[joining.node]?.[joining.key]).toBe(stores[owner]?.[joining.key]);
         }
-        if (!read) continue;
-        expect(read).toEqual({ value: stores[ownerOf(state)]?.[key], isOld: false });
+        if (!read || step.code === 'nothing') continue;
+        const asked = player.entries.findLast(
+          ({ event, index }) => event.type === 'client.begin' && index < step.end,
+        )!;
+        expect(requests[0]?.node).toBe(
+          player.stateAt(asked.index).cached[rangeOf(key)] || undefined,
+        );
+        expect(read).toMatchObject({ value: stores[ownerOf(state)]?.[key], isOld: false });
         expect(text).toContain(`S${requests.at(-1)!.node! - 10} returns ${read.value}`);
-        expect(state.cached[rangeOf(key)]).toBe(requests.at(-1)?.node);
         expect(text.includes('extra request')).toBe(requests[0]?.response === 'moved');
       }
   }
@@ -94,8 +100,29 @@ describe('a move under traffic', () => {
     { do: 'write', key: 'cod' },
     { do: 'write', key: 'eel' },
     { ...BUSY_MOVE, to: 13 },
-    { ...BUSY_MOVE, key: 'hen', to: 11 },
+    { do: 'move', key: 'hen', to: 11, hasTraffic: true },
   ])('can be interrupted by %j at every moment', { tags: 'extended' }, interruptEverywhere);
+
+  test('stays true in random orders of presses', { tags: 'extended' }, () => {
+    const random = new Random(1);
+    for (let round = 0; round < 25; round++) {
+      const actions = Array.from({ length: 12 }, (): RangesAction => {
+        const key = random.pick(KEYS.slice(0, 5));
+        const move = {
+          do: 'move' as const,
+          key,
+          to: random.between(11, 13),
+          hasTraffic: true,
+          events: random.between(1, 16),
+        };
+        return random.pick<RangesAction>([{ do: 'read', key }, { do: 'write', key }, move, move]);
+      });
+      const player = new Player(ranges);
+      player.actInstead([...ranges.script, ...actions]);
+      expectTruth(player);
+      checkRewind(ranges, player.run.history);
+    }
+  });
 
   test('switches by itself if the reader keeps reading', () => {
     const player = new Player(ranges);
@@ -109,7 +136,7 @@ describe('a move under traffic', () => {
     const { state } = resultOf(BUSY_MOVE);
     expect(state.requests).toEqual([
       { node: 11, response: 'moved' },
-      { response: 'map' },
+      {},
       { node: 12, response: 'value' },
     ]);
     expect([state.stores[11]?.['cod'], state.stores[12]?.['cod']]).toEqual([11, 11]);
@@ -118,8 +145,8 @@ describe('a move under traffic', () => {
 });
 
 test('a client reads a stale value only if servers don’t check range ownership', () => {
-  expect(resultOfRun(unchecked, SOLUTION).state.read).toEqual({ value: 11, isOld: true });
-  expect(resultOfRun(ranges, SOLUTION).state.read).toEqual({ value: 12, isOld: false });
+  expect(resultOfRun(unchecked, SOLUTION).state.read).toMatchObject({ value: 11, isOld: true });
+  expect(resultOfRun(ranges, SOLUTION).state.read).toMatchObject({ value: 12, isOld: false });
 });
 
 test('modulo hashing moves most keys when a server is added', () => {
