@@ -121,7 +121,7 @@ function nudge(event: KeyboardEvent, put: number): void {
           class={['ui-extent ui-center', { isWrong: zone.wrong.length > 0 }]}
           style={extent(zone.fromMs - 0.05, Math.min(zone.toMs + 0.05, sweptMs))}
         >
-          {[...new Set(zone.wrong.map(({ client }) => client))].join(', ') || 'none'}
+          {[...new Set(zone.wrong.map(({ client }) => client))].join(', ') || 'ok'}
         </b>
       {/each}
     </div>
@@ -168,7 +168,6 @@ function nudge(event: KeyboardEvent, put: number): void {
 
 .value {
   height: 2.5rem;
-  font-size: var(--text-ui);
   white-space: nowrap;
 }
 

@@ -10,7 +10,7 @@ import { breakLease, SLOW_PPM } from './lease-scenario.ts';
 import { inMs, judge } from './verdict.ts';
 
 export function breaksLease({ entries, state }: ClusterResult): Verdict {
-  const { verdict } = judge(entries);
+  const { verdict, operations } = judge(entries);
   if (verdict.verdict === 'not linearizable')
     return correct(`Not linearizable: ${inMs(verdict.contradiction.reason)}`);
   if (verdict.verdict === 'unknown')

@@ -67,14 +67,14 @@ export const editor = defineScenario<EditorWorld, EditorAction, EditorState, Edi
 /** Offers to check the history, and then to move its last read into and out of an overlap. */
 function buttonsOf({ calls, verdict }: EditorState): ActionButton<EditorAction>[] {
   const call = calls.findLastIndex(({ kind }) => kind === 'get');
-  const move = (byMs: number, word: string): ActionButton<EditorAction> => ({
-    label: `${calls[call]?.client ?? 'c'} starts ${word}`,
-    action: { do: 'move', call, end: 'call', byMs },
-    unavailable: moved(calls, call, 'call', byMs) ? undefined : `The read can’t start any ${word}.`,
-  });
+  const byMs = verdict?.verdict === 'linearizable' ? STEP_MS : -STEP_MS;
+  const word = byMs > 0 ? 'later' : 'earlier';
+  const label = `${calls[call]?.client ?? 'c'} starts ${word}`;
+  const unavailable = moved(calls, call, 'call', byMs)
+    ? undefined
+    : `The read can’t start ${word}.`;
   return [
     { action: { do: 'check' }, unavailable: verdict && 'This history has been checked.' },
-    move(-STEP_MS, 'earlier'),
-    { ...move(STEP_MS, 'later'), isSuggested: verdict?.verdict === 'linearizable' },
+    { action: { do: 'move', call, end: 'call', byMs }, label, unavailable },
   ];
 }

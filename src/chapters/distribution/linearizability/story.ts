@@ -22,7 +22,7 @@ export function narrate(passage: Passage<EditorAction, EditorState, EditorEvent>
   const isDetail = passage.entries.length > STEPS_MAX;
   return passage.entries.map((at): StepDraft => {
     const { event } = at;
-    const step = { caption: passage.describe(at), at, focus: 'zones', code: search };
+    const step = { caption: passage.describe(at), at: at.index + 1, focus: 'zones', code: search };
     if (event.type === 'copy.sweep') {
       const { fromMs, toMs, wrong } = event.zone;
       const reads = wrong.length > 1 ? `${wrong.length} reads` : `${wrong[0]?.client}’s read`;
@@ -31,7 +31,7 @@ export function narrate(passage: Passage<EditorAction, EditorState, EditorEvent>
       return { ...step, name, phrase, legs: [at], motionMs: SWEEP_MS, isDetail };
     }
     if (event.type !== 'check.verdict')
-      return { ...step, name: 'Edit', focus: 'copy', code: 'edit' };
+      return { ...step, name: 'Edit', focus: 'copy', code: 'edit', isDetail: 'call' in event };
     const phrase = isDetail ? 'Every instant is tried in turn' : 'Back to an instant that works';
     const motion = { phrase, legs: passage.entries, motionMs: SWEEP_MS };
     return { ...step, name: 'Verdict', ...((isLinearizable || isDetail) && motion) };

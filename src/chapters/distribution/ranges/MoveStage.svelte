@@ -113,20 +113,20 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
   </svg>
   {#each STORAGE as node (node)}
     {const message = $derived(messageAt(node, now))}
-    <div class="storage">
-      <p class="port ui-center" data-part="port-{node}">
-        {#if message}<b class="pill shape" data-concept={message.concept}>{message.text}</b>{/if}
-      </p>
-      <Server
-        {node}
-        label={now.joining?.node === node ? 'joining' : undefined}
-        description={player.scenario.label(moveOf(selected, node))}
-        isTabStop={node === STORAGE[0]}
-        onselect={() => player.act(moveOf(selected, node))}
-      >
-        {#each RANGES.keys() as range (range)}{@render slot(node, range)}{/each}
-      </Server>
-    </div>
+    <p class="port ui-center" data-part="port-{node}">
+      {#if message}<b class="pill shape" data-concept={message.concept}>{message.text}</b>{/if}
+    </p>
+  {/each}
+  {#each STORAGE as node (node)}
+    <Server
+      {node}
+      label={now.joining?.node === node ? 'joining' : undefined}
+      description={player.scenario.label(moveOf(selected, node))}
+      isTabStop={node === STORAGE[0]}
+      onselect={() => player.act(moveOf(selected, node))}
+    >
+      {#each RANGES.keys() as range (range)}{@render slot(node, range)}{/each}
+    </Server>
   {/each}
   {#each flights as { text, concept, from, to } (from + to)}
     <p class="ui-center" aria-hidden="true" {@attach travel(progress, { from, to, span })}>
@@ -139,9 +139,10 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
 .move {
   position: relative;
   display: grid;
-  grid-template: 7.1rem 2.2rem 12rem / repeat(3, minmax(0, 1fr));
+  grid-template: 7.1rem 2.2rem 1.8rem 10.2rem / repeat(3, minmax(0, 1fr));
   column-gap: 2%;
   font-size: var(--machine-text, var(--text-label));
+  text-align: center;
   white-space: nowrap;
 }
 
@@ -175,7 +176,6 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
   gap: 2px;
   padding: 2px 4px;
   line-height: 1.1rem;
-  text-align: center;
 }
 
 .reader .map {
@@ -200,11 +200,6 @@ svg {
   height: 4rem;
   stroke: var(--line-strong);
   stroke-width: 2.5;
-}
-
-.storage {
-  display: grid;
-  grid-template-rows: 1.8rem 1fr;
 }
 
 .pill {
@@ -239,7 +234,6 @@ svg {
   gap: 2px;
   height: 100%;
   line-height: 1.05;
-  text-align: center;
 }
 
 @container figure (width >= 34rem) {

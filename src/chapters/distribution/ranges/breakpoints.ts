@@ -3,8 +3,6 @@
 import { type Breakpoints, labeled, server } from '../../../kit/code/breakpoint.ts';
 import database from '../../../kit/events/breakpoints/database.ts';
 
-const VALUE = labeled('value', 'parseInt(text(value))');
-
 export default {
   'client.moved': {
     path: 'engine/distributed/storage/range-replicas.ts',
@@ -29,14 +27,14 @@ export default {
     path: 'engine/distributed/storage/reads.ts',
     symbol: 'Reads.#get',
     line: 'store.get(',
-    values: ['key', VALUE],
+    values: ['key', labeled('value', 'parseInt(text(value))')],
   },
   'range.write': {
     path: 'engine/distributed/storage/apply-writes.ts',
     symbol: 'applyWrites',
     line: 'into.put(userKey(key), value)',
     note: 'Each server in the map applies the write, including one that is still joining.',
-    values: ['key', VALUE],
+    values: ['key'],
   },
   'range.copy': {
     path: 'engine/distributed/storage/replica-fetcher.ts',

@@ -2,7 +2,7 @@
 // and the latest read or write.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import { KEY, rangeOf } from './keys.ts';
+import { rangeOf } from './keys.ts';
 import type { RangesEvent, Stores } from './world.ts';
 
 /** A request by client k to a storage server, or else to the coordinator. */
@@ -16,28 +16,19 @@ export interface RangesState {
   readonly owners: readonly number[];
   readonly cached: readonly number[];
   /** The server that is copying the range of a key. */
-  readonly joining: { readonly key: string; readonly node: number } | undefined;
+  readonly joining?: { readonly key: string; readonly node: number } | undefined;
   readonly stores: Stores;
   /** The key of the latest read, write or move. */
   readonly key: string;
   /** The requests of the latest read, in order, and its result. */
   readonly requests: readonly ClientRequest[];
-  readonly read: { readonly value: number | null; readonly isOld: boolean } | undefined;
+  readonly read?: { readonly value: number | null; readonly isOld: boolean } | undefined;
   /** The latest write, and the servers that have received it. */
-  readonly write: { readonly value: number; readonly nodes: readonly number[] } | undefined;
+  readonly write?: { readonly value: number; readonly nodes: readonly number[] } | undefined;
 }
 
 /** A read or a write is cleared by the next, so that it is never drawn beside a later value. */
 const IDLE = { requests: [], read: undefined, write: undefined } as const;
-
-export const INITIAL: RangesState = {
-  ...IDLE,
-  owners: [],
-  cached: [0, 0, 0],
-  joining: undefined,
-  stores: {},
-  key: KEY,
-};
 
 export function ownerOf({ owners, key: latest }: RangesState, key = latest): number {
   return owners[rangeOf(key)] ?? 0;

@@ -5,7 +5,7 @@ import { defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
 import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { existingKey, KEY, KEYS, rangeName } from './keys.ts';
-import { INITIAL, ownerOf, project, type RangesState } from './projection.ts';
+import { ownerOf, project, type RangesState } from './projection.ts';
 import { narrate, RANGES_EVENTS } from './story.ts';
 import { type RangesAction, type RangesEvent, RangesWorld } from './world.ts';
 
@@ -45,7 +45,7 @@ function rangesScenario({ checksMap, ...rest }: Options): RangesScenario {
     shorten: (action, events) => (action.do === 'move' ? { ...action, events } : undefined),
     atOnce: (action) => action.do !== 'move',
     keepsPace: (action) => action.do === 'move',
-    initial: INITIAL,
+    initial: { owners: [], cached: [0, 0, 0], stores: {}, key: KEY, requests: [] },
     project,
     narrate,
     prologue: () => [{ caption: rest.opening, code: 'summary' }],

@@ -25,7 +25,7 @@ const WRITER = FIRST_CLIENT + 1;
 const FIRST_VALUE = 10;
 /** Longer than the interval between a storage server's syncs. */
 const SYNC_TICKS = 120 * TICKS_PER_MS;
-/** Longer than the messages of a write or a copy take. */
+/** Longer than the log takes to deliver an entry. */
 const DELIVERY_TICKS = 10 * TICKS_PER_MS;
 
 interface Move {
@@ -72,6 +72,7 @@ export class RangesWorld {
   /** The remaining tasks of the latest move. */
   #tasks: (() => void)[] = [];
   #joining = { key: KEY, node: 0 };
+  #idlePeriods = 0;
   #isOld = false;
   #hasLocated = false;
 
@@ -135,18 +136,20 @@ export class RangesWorld {
   }
 
   #copy(key: string, to: number): void {
-    // Completes any earlier move and the syncs that follow it, which would cut this move short.
-    this.#cluster.run(3 * SYNC_TICKS);
+    // Waits for an idle log, because a recent entry's syncs would cut this move short.
+    while (this.#idlePeriods++ < 2) this.#cluster.run(SYNC_TICKS);
     this.#cluster.request(WRITER, { admin: 'move', key, from: this.#cluster.holderOf(key), to });
     this.#joining = { key, node: to };
     this.#trace({ type: 'map.join', ...this.#joining });
-    this.#cluster.run(DELIVERY_TICKS);
+    do this.#cluster.run(DELIVERY_TICKS);
+    while (this.#stores[to]![key] === undefined);
     this.#trace({ type: 'range.copy', stores: this.#stores });
   }
 
   #onEvent(event: WorldEvent): void {
     if (event.type === 'coordinator.apply') {
       this.#truth.apply(event);
+      this.#idlePeriods = 0;
       if (event.record === 'serve') this.#trace({ type: 'map.switch', ...this.#joining });
     } else if (event.type === 'storage.read') this.#isOld = this.#truth.check(event) !== undefined;
     else if (event.type === 'net.send') this.#onMessage(event);

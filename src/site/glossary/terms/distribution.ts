@@ -263,7 +263,7 @@ export const distribution: readonly Term[] = [
     also: ['history', 'checker'],
     text: 'A record of the requests that clients sent and the responses that they received, with their times. A checker can verify a database’s consistency from this history alone.',
     page: LINEARIZABILITY,
-    see: { figure: 'linearizability', event: 'history.pick' },
+    see: { figure: 'linearizability', event: 'history.edit' },
   },
   {
     word: 'shard',
@@ -278,7 +278,7 @@ export const distribution: readonly Term[] = [
     also: ['map', 'routing table'],
     text: 'The table that records which servers hold each key range. Clients can safely cache it, because a server rejects requests for a range that it no longer holds.',
     page: RANGES,
-    see: { figure: 'ranges', event: 'map.change' },
+    see: { figure: 'ranges', actions: [{ do: 'read' }, { do: 'move', to: 12 }] },
     markedIn: [],
   },
   {

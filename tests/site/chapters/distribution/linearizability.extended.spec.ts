@@ -26,7 +26,7 @@ test('overlapping reads fit a single copy', { tag: '@phone' }, async ({ page, ha
   await expect(root.locator('.zones > b')).toHaveText(['c', 'b, c', 'b']);
   await press(root.getByRole('button', { name: 'c starts earlier' }), hasTouch);
   await toTheEnd(root);
-  await expect(root.locator('.zones > b')).toHaveText(['c', 'none', 'b']);
+  await expect(root.locator('.zones > b')).toHaveText(['c', 'ok', 'b']);
   await expect(wrongReads(root)).toHaveCount(0);
 });
 
