@@ -61,7 +61,7 @@ export const editor = defineScenario<EditorWorld, EditorAction, EditorState, Edi
   buttons: buttonsOf,
   poster: () => 1,
   prompt:
-    'x must become 2 at one instant during a’s put. Drag that instant. Can it explain both that b reads 2, and that c then reads 1?',
+    'A single copy would change from 1 to 2 at one instant during a’s put. Drag that instant. Can you make both reads fit?',
 });
 
 /** Offers to check the history, and then to move its last read into and out of an overlap. */

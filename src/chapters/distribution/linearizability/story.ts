@@ -64,5 +64,5 @@ export const EDITOR_EVENTS: Descriptions<EditorEvent, EditorState> = {
   'check.verdict': ({ verdict }, { state }) =>
     verdict.verdict === 'linearizable'
       ? sentence`${{ concept: 'committed', text: 'Linearizable' }}: if ${placementText(state, 1)}`
-      : sentence`${{ concept: 'corrupt', text: 'Not linearizable' }}: whenever x changes, some read is wrong, so no single copy could have returned these results.`,
+      : sentence`${{ concept: 'corrupt', text: 'Not linearizable' }}: every choice of instants leaves a read wrong, so no single copy could have returned these results.`,
 };

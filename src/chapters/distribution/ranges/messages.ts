@@ -40,7 +40,7 @@ export function flightsOf(event: RangesEvent, after: RangesState): Flight[] {
       return [{ ...at(event.node), from: `cache-${range}`, to: `port-${event.node}` }];
     case 'client.moved':
     case 'client.read':
-      return [{ ...at(asked), from: `port-${asked}`, to: 'reader' }];
+      return [{ ...at(asked), from: `port-${asked}`, to: `cache-${range}` }];
     case 'client.locate':
       return [{ text: `where is ${key}?`, from: `cache-${range}`, to: `map-${range}` }];
     case 'client.learn':

@@ -63,7 +63,7 @@ function stepEndingAt(
     }
     case 'client.moved': {
       const isDetail = isCopying || entry !== passage.all('client.moved').at(-1);
-      const phrase = 'Client k follows its stale cache';
+      const phrase = 'The old owner rejects a stale request';
       return { name: 'Redirect', phrase, focus: `cache-${range}`, isDetail };
     }
     case 'client.learn':

@@ -233,7 +233,7 @@ describe('the narration', () => {
         "If x becomes 2 between 5 and 8 ms, c’s read of 1 is wrong.",
         "If x becomes 2 between 8 and 10 ms, b’s read of 2 and c’s read of 1 are wrong.",
         "If x becomes 2 between 10 and 13 ms, b’s read of 2 is wrong.",
-        "Not linearizable: whenever x changes, some read is wrong, so no single copy could have returned these results.",
+        "Not linearizable: every choice of instants leaves a read wrong, so no single copy could have returned these results.",
       ]
     `);
   });
