@@ -52,6 +52,7 @@ function drag({ clientX, target, pointerId, pointerType, button, type }: Pointer
 function place(put: number, ms: number): void {
   dragged = undefined;
   player.act({ do: 'place', put, tenths: Math.round(10 * within(calls[put]!, ms)) });
+  player.seek(player.length);
 }
 
 function nudge(event: KeyboardEvent, put: number): void {
@@ -77,9 +78,9 @@ function nudge(event: KeyboardEvent, put: number): void {
   >
     <div class="copy" data-part="copy">
       {#each spans.slice(1) as { value, fromMs, toMs }, nth (nth)}
-        <p class="ui-extent" style={extent(fromMs, toMs)} style:--hue={HUES[value!]}>
+        <div class="ui-extent" style={extent(fromMs, toMs)} style:--hue={HUES[value!]}>
           <b class="value entry-card ui-center">x = {value}</b>
-        </p>
+        </div>
       {/each}
     </div>
     {#each calls as call, nth (nth)}
@@ -150,6 +151,7 @@ function nudge(event: KeyboardEvent, put: number): void {
 .time {
   position: absolute;
   inset: 0 0 0 var(--names, 2.9rem);
+  white-space: nowrap;
   cursor: ew-resize;
   touch-action: pan-y;
   user-select: none;
@@ -160,7 +162,7 @@ function nudge(event: KeyboardEvent, put: number): void {
   inset: 0 0 2.25rem;
 }
 
-.copy > p {
+.copy > div {
   align-content: end;
   overflow: clip;
   background: oklch(0.68 0.13 var(--hue) / 15%);
@@ -168,7 +170,6 @@ function nudge(event: KeyboardEvent, put: number): void {
 
 .value {
   height: 2.5rem;
-  white-space: nowrap;
 }
 
 .bar,
@@ -223,7 +224,6 @@ function nudge(event: KeyboardEvent, put: number): void {
 
 .zones > b {
   overflow: clip;
-  white-space: nowrap;
   background: var(--s-committed);
   box-shadow: inset -1px 0 var(--surface);
   color: var(--on-solid);

@@ -53,7 +53,7 @@ test('a key is read in the middle of a move', { tag: '@phone' }, async ({ page, 
   await expect(responses(figure)).toHaveText(['', 'dab = 4', '']);
   await press(figure.getByRole('button', { name: 'Finish the move' }), hasTouch);
   await toTheEnd(figure);
-  await expect(responses(figure)).toHaveText(['', 'moved', 'fly = 7']);
+  await expect(responses(figure)).toHaveText(['moved', 'moved', 'fly = 7']);
   await expect(rowOf(figure, 'cache-1')).toContainText('S3');
   expect(trouble).toEqual([]);
 });
