@@ -105,12 +105,13 @@ function nudge(event: KeyboardEvent, put: number): void {
       <div
         class="instant"
         role="slider"
-        tabindex="0"
+        tabindex={put === 1 || selected !== undefined ? 0 : -1}
         aria-label="The instant at which x becomes {calls[put]!.value}, in milliseconds"
         aria-valuemin={calls[put]!.fromMs}
         aria-valuemax={endOf(calls[put]!)}
         aria-valuenow={Number(ms.toFixed(1))}
         data-put={put}
+        style:--accent={put === 0 ? 'var(--ink-soft)' : undefined}
         style:left={cssPercent(ms, endMs)}
         style:--lane={lanes.indexOf(calls[put]!.client)}
         onkeydown={(event) => nudge(event, put)}

@@ -91,7 +91,7 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
 
 <div class="move ui-narrow" {@attach rovingStop}>
   <div class="reader">
-    <Laptop name="Client k" call="" stage="" part="reader" />
+    <Laptop name="Client k" call="" stage="" />
     <div class="map"><span class="ui-soft">cached map</span>{@render map('cache', now.cached)}</div>
     {@render button({ do: 'read', key: selected })}
   </div>

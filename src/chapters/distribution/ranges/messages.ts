@@ -29,9 +29,8 @@ export function messageAt(
 }
 
 export function flightsOf(event: RangesEvent, after: RangesState): Flight[] {
-  const { key, requests } = after;
-  const range = rangeOf(key);
-  const asked = requests.at(-1)?.node ?? 0;
+  const range = rangeOf(after.key);
+  const asked = after.requests.at(-1)?.node ?? 0;
   const at = (node: number) => messageAt(node, after)!;
   switch (event.type) {
     case 'map.switch':
@@ -42,11 +41,11 @@ export function flightsOf(event: RangesEvent, after: RangesState): Flight[] {
     case 'client.read':
       return [{ ...at(asked), from: `port-${asked}`, to: `cache-${range}` }];
     case 'client.locate':
-      return [{ text: `where is ${key}?`, from: `cache-${range}`, to: `map-${range}` }];
+      return [{ text: `where is ${after.key}?`, from: `cache-${range}`, to: `map-${range}` }];
     case 'client.learn':
       return [{ text: `on ${letterOf(event.node)}`, from: `map-${range}`, to: `cache-${range}` }];
     case 'client.write':
-      return [{ text: `put ${key}`, concept: 'durable', from: 'writer', to: 'node-1' }];
+      return [{ text: `put ${after.key}`, concept: 'durable', from: 'writer', to: 'node-1' }];
     case 'range.write':
       return event.nodes.map((node) => ({ ...at(node), from: 'node-1', to: `port-${node}` }));
     default:

@@ -51,15 +51,15 @@ function rangesScenario({ checksMap, ...rest }: Options): RangesScenario {
     prologue: () => [{ caption: rest.opening, code: 'summary' }],
     events: RANGES_EVENTS,
     buttons(state) {
-      const key = existingKey(state.key);
       const { joining } = state;
+      const key = existingKey(state.key);
       const to = joining?.node ?? nextOf(ownerOf(state));
       const move = {
         label: joining && 'Finish the move',
         action: { do: 'move', key: joining?.key ?? key, to, hasTraffic: checksMap },
       } as const;
-      const read = { action: { do: 'read', key } } as const;
-      return checksMap ? [move, read] : [read, { action: { do: 'write', key } }, move];
+      if (checksMap) return [move];
+      return [{ action: { do: 'read', key } }, { action: { do: 'write', key } }, move];
     },
   });
 }
