@@ -25,7 +25,7 @@ interface LogRecord {
   readonly node: number;
   readonly transaction: number;
   readonly label: 'prepare' | 'commit' | 'abort';
-  readonly concept: 'volatile' | 'durable';
+  readonly concept: 'volatile' | 'durable' | 'lost';
 }
 
 /** A client's request, and the outcome as far as the client knows it. */
@@ -60,12 +60,15 @@ export const INITIAL: TwoPhaseState = {
   latest: undefined,
 };
 
+/** An abort needs no sync. */
+const isSyncing = ({ label, concept }: LogRecord) => label !== 'abort' && concept === 'volatile';
+
 /** Reports whether nothing is pending, so that running longer would change nothing. */
 export function isQuiet({ cluster, doubts, records, requests }: TwoPhaseState): boolean {
   return (
     cluster.network.messages.every(({ fate }) => fate !== 'flying') &&
     doubts.length === 0 &&
-    records.every(({ label, concept }) => label === 'abort' || concept === 'durable') &&
+    !records.some(isSyncing) &&
     requests.every(({ outcome }) => outcome !== 'pending')
   );
 }
@@ -112,6 +115,11 @@ export function project(before: TwoPhaseState, entry: Recorded<FigureEvent>): Tw
     case 'two-phase.commit':
     case 'two-phase.coordinate':
       return synced(state, node);
+    case 'node.crash': {
+      const isTorn = (one: LogRecord) => one.node === node && isSyncing(one);
+      const tear = (one: LogRecord): LogRecord => (isTorn(one) ? { ...one, concept: 'lost' } : one);
+      return { ...state, records: state.records.map(tear) };
+    }
     case 'net.send':
       return event.name === 'acknowledge' ? synced(state, node) : state;
     case 'two-phase.apply': {
@@ -143,7 +151,8 @@ function withRecord(
 
 function synced(state: TwoPhaseState, node: number): TwoPhaseState {
   const sync = (one: LogRecord): LogRecord => ({ ...one, concept: 'durable' });
-  return { ...state, records: state.records.map((one) => (one.node === node ? sync(one) : one)) };
+  const kept = state.records.filter((one) => one.node !== node || one.concept !== 'lost');
+  return { ...state, records: kept.map((one) => (one.node === node ? sync(one) : one)) };
 }
 
 /** Updates the locks and balances of one participant. */

@@ -1,8 +1,7 @@
 // The world of the two-phase commit figures: two participants with accounts, two coordinators, and
 // one client per coordinator, which is not drawn.
 //
-// Latencies are fixed, so that the messages to both participants travel together. Unsynced records
-// survive a crash, so that a restarted coordinator never repeats an earlier transfer's decision.
+// Latencies are fixed, so that the messages to both participants travel together.
 
 import {
   coordinatorsOf,
@@ -95,7 +94,11 @@ export class TwoPhaseWorld {
 
   #act(action: WorldAction): void {
     if (this.#eventsLeft <= 0) return;
-    this.#simulator.act(action.do === 'crash' ? { ...action, survive: 'everything' } : action);
+    if (action.do !== 'crash') return void this.#simulator.act(action);
+    // A crash tears the record that is being synced. Earlier records that need no sync survive, so
+    // that a restarted coordinator does not repeat the decision of a finished transfer.
+    const { syncsPending } = this.#simulator.node(action.node).disk;
+    this.#simulator.act({ ...action, survive: syncsPending > 0 ? 'torn' : 'everything' });
   }
 
   #run(ticks: number): void {

@@ -134,6 +134,25 @@ describe('the figure of two-phase commit', () => {
     },
   );
 
+  test.each([0, 1])('after %i transfers, a crash loses a decision that is not synced', (count) => {
+    const earlier = [start, ...Array<TwoPhaseAction>(count).fill(ours)];
+    const faults = [false, true].map((isOff) => switchOf(coordinator, isOff).action);
+    const undecided = beginnings
+      .map(([, cut]) => [...earlier, cut!])
+      .filter((actions) =>
+        hasRecord(resultOfRun(twoPhase, actions).state, coordinator, 'commit', 'volatile'),
+      );
+    expect(undecided.length).toBeGreaterThan(0);
+    for (const actions of undecided) {
+      const { state, entries } = resultOfRun(twoPhase, [...actions, ...faults]);
+      expect(balancesIn(state)).toEqual(count ? [70, 130] : [100, 100]);
+      const orders = entries.filter(
+        ({ event }) => event.type === 'net.send' && event.note === 'commit',
+      );
+      expect(orders).toHaveLength(2 * count);
+    }
+  });
+
   test('an interrupted transfer stops at the moment that was drawn', () => {
     const whole = resultOfRun(twoPhase, [start, ours]).entries;
     for (const beginning of beginnings) {
