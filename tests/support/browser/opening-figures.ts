@@ -9,8 +9,6 @@ const CONTROLS_MAX = 3;
 const CONTROLS_MAX_OF: Record<string, number> = {
   // Each of the two clients has a button that advances it.
   'transactions/races/': 4,
-  // The Append button has two fields, which are filled in.
-  'durability/log-bytes/': 4,
 };
 const LAPTOP = { width: 1440, height: 790 };
 /** These drawings need a window of 700 px. */
@@ -73,8 +71,8 @@ function bottomOf(figure: Locator): Promise<number> {
 }
 
 /**
- * A control is a tab stop, so a radio group or a set of objects with a roving focus counts once. Cut
- * the power does not count.
+ * A control is a tab stop, so a radio group or a set of objects with a roving focus counts once, as
+ * does a field with its buttons. Cut the power does not count.
  */
 function controlsOf(figure: Locator): Promise<(string | null)[]> {
   return figure
@@ -84,6 +82,7 @@ function controlsOf(figure: Locator): Promise<(string | null)[]> {
         .filter((control) => control.tabIndex >= 0 && control.checkVisibility())
         .filter((control) => !control.closest('.figure-head, .figure-controls, .figure-tools'))
         .filter((control) => !control.matches('[type="radio"]:not(:checked)'))
+        .filter((control) => !control.matches('form:has(input) button:not([type="button"])'))
         .filter((control) => control.textContent.trim() !== 'Cut the power')
         .map((control) => control.ariaLabel ?? control.textContent),
     );
