@@ -18,22 +18,28 @@ for (const path of PAGES)
     page,
   }) => {
     await page.goto(`${path}/`);
-    const figure = page.locator('p + .what-if');
-    const slider = figure.getByRole('slider');
-    await expect(slider).toBeEnabled();
+    const figures = await page.locator('p + .what-if').all();
+    expect(figures).not.toHaveLength(0);
     await expect(page.locator('.what-if + .still')).toHaveCount(0);
-    const height = await heightOf(figure);
-    const room = PHONE.height - (await heightOf(page.locator('header').first()));
-    expect(height + (await heightOf(page.locator('p:has(+ .what-if)'))) + 20).toBeLessThan(room);
+    for (const [nth, figure] of figures.entries()) {
+      const slider = figure.getByRole('slider');
+      await expect(slider).toBeEnabled();
+      const paragraph = page.locator('p:has(+ .what-if)').nth(nth);
+      const height = await heightOf(figure);
+      const room = PHONE.height - (await heightOf(page.locator('header').first()));
+      expect(height + (await heightOf(paragraph)) + 20).toBeLessThan(room);
 
-    await slider.press('Home');
-    for (const [index, stop] of (await figure.locator('[data-stop]').allTextContents()).entries()) {
-      const answer = await answerOf(figure).textContent();
-      expect(answer).not.toMatch(/undefined|NaN/);
-      await expect(slider).toHaveAttribute('aria-valuetext', `${stop}: ${answer}`);
-      await expect(figure.locator('.drawing').nth(index)).toBeVisible();
-      expect(await heightOf(figure)).toBe(height);
-      await slider.press('ArrowRight');
+      await slider.press('Home');
+      for (const [index, stop] of (
+        await figure.locator('[data-stop]').allTextContents()
+      ).entries()) {
+        const answer = await answerOf(figure).textContent();
+        expect(answer).not.toMatch(/undefined|NaN/);
+        await expect(slider).toHaveAttribute('aria-valuetext', `${stop}: ${answer}`);
+        await expect(figure.locator('.drawing').nth(index)).toBeVisible();
+        expect(await heightOf(figure)).toBe(height);
+        await slider.press('ArrowRight');
+      }
     }
     for (const theme of THEMES) {
       await switchTheme(page, theme);
@@ -41,7 +47,8 @@ for (const path of PAGES)
     }
     await page.setViewportSize({ ...PHONE, width: 320 });
     expect(await overflowPx(page)).toBe(0);
-    expect(await figure.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+    for (const figure of figures)
+      expect(await figure.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
   });
 
 test('a tap on an outcome and a drag select a position, and Back leaves them in agreement', async ({
