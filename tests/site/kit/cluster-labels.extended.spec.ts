@@ -98,3 +98,11 @@ for (const [size, viewport] of Object.entries(SIZES))
         }
       });
   });
+
+test('on a phone, a fault’s tag leaves the name of its server visible', async ({ page }) => {
+  await page.setViewportSize(SHORT_PHONE);
+  const figure = await open(page, 'distribution/replication/');
+  await figure.getByRole('tab', { name: 'Logs' }).click();
+  await expect(figure.locator('.log-map .tag')).toHaveCount(2);
+  expect(await figure.locator('.log-map').evaluate(coveredLabels)).toEqual([]);
+});
