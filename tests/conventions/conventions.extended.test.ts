@@ -232,7 +232,6 @@ const ENTRY_POINTS = [
 
 /** Checkers and inspectors that only tests call, but that depend on their module's internals. */
 const TEST_SUPPORT: Record<string, readonly string[]> = {
-  'engine/check/draw.ts': ['drawHistory'],
   'engine/lsm/expiry.ts': ['ExpiryHeader'],
   'engine/lsm/memtable/picture.ts': ['headOf', 'nodesOf', 'stepsOf'],
   'engine/sim/explore.ts': ['Explorer'],

@@ -1,9 +1,7 @@
 <script lang="ts">
-// Draws a lane for each client, with a bar from each operation's call to its response. Given a
-// checker's verdict, it also marks the linearization points or the offending operations.
+// Draws a lane for each client, with a bar from each operation's call to its response.
 //
 //     <ClientHistory picture={liveHistory(state.operations, state.clients, nowTicks, 500_000)} />
-//     <ClientHistory picture={drawHistory(history, verdict)} />
 import { cssPercent } from '../ui/format.ts';
 import { barText, type HistoryShape, isFlushRight, layoutBars } from './client-history.ts';
 
@@ -20,11 +18,10 @@ const boxes = $derived(layoutBars(picture, widthPx > 0 ? widthPx - NAME_PX : und
     <div class="client">
       <p class="name ui-mono">{name}</p>
       <ul class="lane" aria-label="Client {name}">
-        {#each boxes.filter(({ bar }) => bar.lane === lane) as { bar, left, width, point, label } (bar.id)}
+        {#each boxes.filter(({ bar }) => bar.lane === lane) as { bar, left, width, label } (bar.id)}
           <li
             data-part="operation-{bar.id}"
             data-outcome={bar.outcome}
-            data-mark={bar.mark}
             data-open={bar.toTicks === undefined ? '' : undefined}
             style:left={cssPercent(left)}
             style:width={cssPercent(width)}
@@ -38,15 +35,7 @@ const boxes = $derived(layoutBars(picture, widthPx > 0 ? widthPx - NAME_PX : und
                 data-high={label === 'high' ? '' : undefined}
                 aria-hidden="true"
               >
-                {bar.label.replace(' -> ', ' → ')}
-              </span>
-            {/if}
-            {#if point !== undefined}
-              <span
-                class="point"
-                style:left={cssPercent(Math.min(1, Math.max(0, (point - left) / width)))}
-              >
-                <b>{bar.point?.number}</b>
+                {bar.label}
               </span>
             {/if}
           </li>
@@ -111,11 +100,6 @@ li[data-open] {
   border-inline-end: 0;
 }
 
-li:is([data-mark='core'], [data-mark='stuck']) {
-  background: var(--c-corrupt-wash);
-  border: 2.5px solid var(--c-corrupt);
-}
-
 .label {
   inset-block-end: calc(100% + 2px);
   inset-inline-start: 0;
@@ -129,27 +113,6 @@ li:is([data-mark='core'], [data-mark='stuck']) {
 
 .label[data-end] {
   inset-inline: auto 0;
-}
-
-[data-mark='stuck'] .label {
-  font-weight: 700;
-  color: var(--c-corrupt);
-}
-
-.point {
-  position: absolute;
-  inset-block: 0 -2px;
-  width: 2px;
-  background: var(--ink);
-}
-
-.point b {
-  position: absolute;
-  inset-block-start: 100%;
-  translate: calc(-50% + 1px) 0;
-  font-family: var(--font-mono);
-  font-size: var(--text-min);
-  line-height: 1;
 }
 
 .axis {

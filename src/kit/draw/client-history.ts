@@ -1,11 +1,8 @@
 // Pure layout functions for ClientHistory.svelte, which draws client operations as bars over time.
-// The input comes from the engine's `drawHistory` for a checked history, or from `liveHistory` for
-// a run in progress.
 
 import { letterOf, operationText } from '../worlds/nodes.ts';
 import type { OperationView } from '../worlds/projections/cluster-clients.ts';
 
-/** The subset of the engine's `Bar` needed for layout. */
 export interface HistoryBar {
   readonly id: number;
   readonly lane: number;
@@ -14,12 +11,6 @@ export interface HistoryBar {
   readonly fromTicks: number;
   /** Undefined if no response arrived. */
   readonly toTicks: number | undefined;
-  /** The linearization point, and the operation's position in the order for its key. */
-  readonly point: { readonly number: number; readonly ticks: number } | undefined;
-  /**
-   * `core`: one of the operations that cannot be linearized. `stuck`: the order ended before it.
-   */
-  readonly mark: 'none' | 'core' | 'stuck';
 }
 
 export interface HistoryShape {
@@ -49,8 +40,6 @@ export function liveHistory(
       outcome: one.outcome,
       fromTicks: one.invokedAtTicks,
       toTicks: one.returnedAtTicks,
-      point: undefined,
-      mark: 'none',
     };
   });
   return { lanes: clients.map(letterOf), bars, fromTicks, toTicks };
@@ -61,7 +50,6 @@ export interface BarBox {
   /** Position and width, as fractions of the total width. */
   readonly left: number;
   readonly width: number;
-  readonly point: number | undefined;
   /** Label position above the bar. With `none`, only screen readers get the label. */
   readonly label: 'low' | 'high' | 'none';
 }
@@ -85,7 +73,7 @@ export function layoutBars({ bars, fromTicks, toTicks }: HistoryShape, widthPx =
     const taken = ends.get(bar.lane) ?? { low: 0, high: 0 };
     ends.set(bar.lane, taken);
     const label = placeLabel(bar.label.length * (LETTER_PX / widthPx), left, width, taken);
-    return { bar, left, width, point: bar.point && part(bar.point.ticks), label };
+    return { bar, left, width, label };
   });
 }
 
@@ -105,10 +93,9 @@ function placeLabel(
 }
 
 /** Describes a bar for screen readers. */
-export function barText({ label, outcome, fromTicks, toTicks, mark }: HistoryBar): string {
+export function barText({ label, outcome, fromTicks, toTicks }: HistoryBar): string {
   const end = toTicks === undefined ? 'no response' : `returned at ${toTicks / 1000} ms`;
   const how =
     outcome === 'failed' ? ', it failed' : outcome === 'unknown' ? ', outcome unknown' : '';
-  const blame = mark === 'none' ? '' : ', no order explains it';
-  return `${label}: called at ${fromTicks / 1000} ms, ${end}${how}${blame}`;
+  return `${label}: called at ${fromTicks / 1000} ms, ${end}${how}`;
 }

@@ -4,7 +4,6 @@
 
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
-import { drawHistory } from '../../../engine/check/draw.ts';
 import { type Operation, seenBy, writtenBy } from '../../../engine/check/history.ts';
 import {
   type CheckOptions,
@@ -14,6 +13,7 @@ import {
 } from '../../../engine/check/linearizable.ts';
 import { without } from '../../../engine/check/shrink.ts';
 import { isLinearizable, placedMax, replay } from './brute-force.ts';
+import { drawHistory } from './draw.ts';
 import { realHistory, type Shape, tampered } from './histories.ts';
 import { printPicture } from './print-picture.ts';
 

@@ -1,8 +1,8 @@
 // Diagrams of histories, as data and as text.
 
 import { expect, test } from 'vitest';
-import { drawHistory } from '../../../engine/check/draw.ts';
 import { checkLinearizable } from '../../../engine/check/linearizable.ts';
+import { drawHistory } from './draw.ts';
 import { printPicture } from './print-picture.ts';
 import { historyOf } from './transcript.ts';
 

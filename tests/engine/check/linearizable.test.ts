@@ -1,10 +1,10 @@
 // Verdicts and diagrams for histories with known results.
 
 import { describe, expect, test } from 'vitest';
-import { drawHistory } from '../../../engine/check/draw.ts';
 import { checkLinearizable } from '../../../engine/check/linearizable.ts';
 import { expectGolden } from '../../support/golden.ts';
 import { CASES } from './cases.ts';
+import { drawHistory } from './draw.ts';
 import { printPicture } from './print-picture.ts';
 import { historyOf } from './transcript.ts';
 

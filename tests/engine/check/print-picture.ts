@@ -10,7 +10,7 @@
 // 3. `!` follows an operation that could not be placed, and `...` one that never returned.
 // 4. A picture wider than the page is wrapped into several strips.
 
-import type { Bar, HistoryPicture } from '../../../engine/check/draw.ts';
+import type { Bar, HistoryPicture } from './draw.ts';
 
 const COLUMNS_MAX = 100;
 

@@ -3,11 +3,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
-import { drawHistory } from '../../../engine/check/draw.ts';
 import type { Call, Result } from '../../../engine/check/history.ts';
 import { checkLinearizable } from '../../../engine/check/linearizable.ts';
 import { type Model, REGISTER } from '../../../engine/check/model.ts';
 import { type Interval, search } from '../../../engine/check/search.ts';
+import { drawHistory } from './draw.ts';
 import { realHistory, type Shape } from './histories.ts';
 import { printPicture } from './print-picture.ts';
 

@@ -155,8 +155,6 @@ describe('labels of a client’s lane', () => {
     outcome: 'ok' as const,
     fromTicks,
     toTicks: fromTicks + 10,
-    point: undefined,
-    mark: 'none' as const,
   });
   const bars = [bar(1, 100), bar(2, 140), bar(3, 150), bar(4, 600), bar(5, 980)];
   const picture = { lanes: ['k'], bars, fromTicks: 0, toTicks: 1000 };

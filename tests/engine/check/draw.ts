@@ -4,15 +4,15 @@
 //     b  ...........[put x=2]................
 //     c  ......................[get x -> 1]!..        ! could not be placed in any order
 //
-// `drawHistory` returns plain data in ticks rather than pixels, for figures.
+// `drawHistory` returns plain data in ticks rather than pixels.
 //
 // 1. Lanes are ordered by each client's first call, and bars by their calls.
 // 2. If the history is not linearizable, only the operations involved in the violation are drawn by
 //    default, because a long history would hide them.
 
-import { name, show } from './explain.ts';
-import type { Operation, Outcome, Value } from './history.ts';
-import type { Contradiction, Verdict } from './linearizable.ts';
+import { name, show } from '../../../engine/check/explain.ts';
+import type { Operation, Outcome, Value } from '../../../engine/check/history.ts';
+import type { Contradiction, Verdict } from '../../../engine/check/linearizable.ts';
 
 /** One operation, from its call to its return. */
 export interface Bar {
