@@ -6,11 +6,14 @@
 //
 // For comparison, a second cluster confirms leadership with a majority before serving a read.
 
+import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
 import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { buttonOf, type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
+import { narratePair } from '../../../kit/worlds/raft/narrate-pair.ts';
 import { type PairScenario, pairScenario } from '../../../kit/worlds/raft/pair.ts';
+import { withPhrases } from '../../../kit/worlds/raft/phrases.ts';
 import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 
@@ -58,6 +61,13 @@ export const leases: PairScenario = {
     ],
   }),
   label,
+  narrate(passage) {
+    const steps = narratePair(passage, READ_METHODS);
+    return withPhrases(
+      passage,
+      steps.map((step) => ({ ...step, phrase: phraseBefore(step.at) })),
+    );
+  },
   buttons({ sides: [{ network, operations }] }) {
     const isCut = network.severed.length > 0;
     const hasRead = operations.at(-1)?.call === 'get';
@@ -72,6 +82,14 @@ export const leases: PairScenario = {
   poster: (entries) =>
     entries.findLastIndex(({ event }) => event.side === 0 && event.type === 'client.invoke'),
 };
+
+/** Describes the time that leads to a step of a read. */
+function phraseBefore(at: unknown): string | undefined {
+  const { event } = (at ?? {}) as Partial<Recorded<WorldEvent>>;
+  if (event?.type === 'client.send') return 'The client waits for its result';
+  if (event?.type !== 'raft.read') return undefined;
+  return event.lease ? 'The read travels to the leader' : 'ReadIndex asks a majority first';
+}
 
 export const breakLease: ClusterScenario = {
   ...clusterScenario({
