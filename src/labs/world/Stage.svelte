@@ -1,7 +1,6 @@
 <script lang="ts">
 // The lab's drawing, with a menu at the selected server or message. Time stops while a menu is open.
 import type { Selection } from '../../kit/draw/cluster-selection.ts';
-import { foldLabels } from '../../kit/draw/fold-labels.ts';
 import LogMap from '../../kit/draw/logs/LogMap.svelte';
 import { buttonsFor } from '../../kit/draw/raft/selection-buttons.ts';
 import type { Write } from '../../kit/page/carried-write.ts';
@@ -23,7 +22,7 @@ let selected: Selection | undefined = $state.raw();
 let isOpen = $state(false);
 let wasRunning = false;
 
-const { state: now, nowTicks } = $derived(player);
+const now = $derived(player.state);
 const node = $derived(selected?.kind === 'node' ? nodeOf(now, selected.id) : undefined);
 const message = $derived(
   selected?.kind === 'message' && now.network.messages.find(({ id }) => id === selected?.id),
@@ -91,7 +90,7 @@ function onclick({ target }: MouseEvent): void {
 </script>
 
 <!-- svelte-ignore a11y_no_static_element_interactions (closes the menu, and hears its shortcuts) -->
-<div bind:this={root} {onkeydown} {onclick} {@attach foldLabels(() => [now, nowTicks, selected])}>
+<div bind:this={root} {onkeydown} {onclick}>
   <LogMap {player} {selected} onselect={select}>
     <p class="ui-label ui-soft" style:bottom="0" aria-hidden="true">● heartbeat<br />○ response</p>
     {#if !player.playing && !player.isMoving && !player.ended && !isOpen}

@@ -2,7 +2,6 @@
 // The tour: one stop at a time, selected by the URL's fragment. A stop has one button, which makes
 // each of its presses and then leads to the next stop.
 import { onMount, tick, untrack } from 'svelte';
-import { foldLabels } from '../../kit/draw/fold-labels.ts';
 import Card from '../../kit/draw/lsm/Card.svelte';
 import { fragmentOf, TEXT_LENGTH_MAX } from '../../kit/page/carried-write.ts';
 import { whenIdle } from '../../kit/page/idle.ts';
@@ -124,7 +123,7 @@ function advance(): void {
       <span>Loading stop {at + 1}: {stop.title}…</span>
     </p>
   {/each}
-  <div class="stop wide-map" {@attach foldLabels(() => [player.state, player.nowTicks])}>
+  <div class="stop wide-map">
     <nav aria-label="Tour stops">
       <a href="#{anchorOf(Math.max(index - 1, 0))}" aria-label="Previous stop" inert={index === 0}>
         <Icon name="previous" size={20} />

@@ -80,7 +80,6 @@ function isCommitted(node: NodeView): boolean {
 
 <style>
 .copies {
-  --menu-top: 52%;
   --scene-height: 17.5rem;
   --scene-height-wide: calc(16.75rem + var(--stage-spare));
   --server-width: 5.6em;

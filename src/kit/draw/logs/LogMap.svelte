@@ -15,6 +15,7 @@ import type { MessageView } from '../../worlds/projections/cluster-network.ts';
 import type { NodeView } from '../../worlds/projections/cluster-node.ts';
 import { type Contents, contentsOfRequest } from '../../worlds/raft/entries.ts';
 import type { Selection } from '../cluster-selection.ts';
+import { foldLabels } from '../fold-labels.ts';
 import Card from '../lsm/Card.svelte';
 import { progressOf } from '../raft-layout.ts';
 import Server from '../Server.svelte';
@@ -109,7 +110,11 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
 {/snippet}
 
 <div class="log-map" style:--servers={nodes.length} style:--head-rows={HEAD_ROWS}>
-  <div class="parts" {@attach onselect && rovingStop}>
+  <div
+    class="parts"
+    {@attach onselect && rovingStop}
+    {@attach foldLabels(() => [now, nowTicks, selected])}
+  >
     {#if head}
       <div class="head">{@render head()}</div>
     {:else if now.clients.length > 0}
@@ -329,6 +334,10 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
   }
 
   .machine:has(.crown, .question) .light {
+    display: none;
+  }
+
+  .machine:has(.tag) .panel span {
     display: none;
   }
 
