@@ -31,6 +31,9 @@ const before = $derived(player.stateAt(Math.max(player.cursor - 1, 0)));
 const now = $derived(event && ON_ARRIVAL.includes(event.type) ? before : player.state);
 const flights = $derived(event ? flightsOf(event, player.state) : []);
 const written = $derived(now.write ? `${now.key} = ${now.write.value}` : '');
+const isStale = $derived(now.cached.some((node, range) => node && node !== now.owners[range]));
+/** The server whose response client k has received last. */
+const responder = $derived(now.requests.at(-1)?.response && now.requests.at(-1)?.node);
 const selected = $derived(existingKey(now.key));
 
 const joinerOf = (range: number) =>
@@ -48,17 +51,20 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
   ></button>
 {/snippet}
 
+{#snippet pill(message: ReturnType<typeof messageAt>)}
+  {#if message}<b class="pill shape" data-concept={message.concept}>{message.text}</b>{/if}
+{/snippet}
+
 {#snippet map(part: 'map' | 'cache', nodes: readonly number[])}
   {#each RANGES as [key], range (key)}
     {const node = $derived(nodes[range])}
     {const joiner = $derived(part === 'map' && joinerOf(range))}
-    {const isStale = $derived(!!node && node !== now.owners[range])}
     <div
-      class={['row entry-card', { isStale }]}
+      class={['row entry-card', { stale: !!node && node !== now.owners[range] }]}
       data-part="{part}-{range}"
       style:--hue={HUES[range]}
     >
-      <span>{isStale ? 'stale' : rangeName(key)}</span>
+      <span>{rangeName(key)}</span>
       <b>{node ? letterOf(node) : '?'}{joiner ? `+${letterOf(joiner)}` : ''}</b>
     </div>
   {/each}
@@ -92,7 +98,11 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
 <div class="move ui-narrow" {@attach rovingStop}>
   <div class="reader">
     <Laptop name="Client k" call="" stage="" />
-    <div class="map"><span class="ui-soft">cached map</span>{@render map('cache', now.cached)}</div>
+    <div class="map">
+      <span class={isStale ? 'ui-bad' : 'ui-soft'}>
+        {isStale ? 'stale cache' : 'cached map'}
+      </span>{@render map('cache', now.cached)}
+    </div>
     {@render button({ do: 'read', key: selected })}
   </div>
   <div class="coordinator">
@@ -101,20 +111,30 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
     </Server>
   </div>
   <div class="writer">
-    <Laptop name="Client m" call={written} stage="writer" part="writer" />
+    <Laptop name="Client m" call={written} stage="writer" />
     {@render button({ do: 'write', key: selected })}
   </div>
   <svg aria-hidden="true">
+    <line class="bus" x1="16%" x2="84%" y1="28%" y2="28%" />
+    {#each ['16%', '50%', '84%'] as x (x)}<line class="bus" x1={x} x2={x} y2="28%" />{/each}
     {#each STORAGE as node, column (node)}
       {const message = $derived(messageAt(node, now) ?? messageAt(node, player.state))}
       {const x1 = $derived(message?.concept === 'durable' ? '50%' : '16%')}
-      {#if message}<line {x1} x2="{16 + 34 * column}%" y2="75%" />{/if}
+      {#if message}<line {x1} y1="28%" x2="{16 + 34 * column}%" y2="100%" />{/if}
     {/each}
   </svg>
+  {#each ['reader', 'map', 'writer'] as name, column (name)}
+    <p class="ui-center" data-part="port-{name}" style:grid-area="2 / {column + 1}">
+      {#if column === 0 && responder && flights.length === 0}{@render pill(
+          messageAt(responder, now),
+        )}{/if}
+    </p>
+  {/each}
   {#each STORAGE as node (node)}
-    {const message = $derived(messageAt(node, now))}
     <p class="port ui-center" data-part="port-{node}">
-      {#if message}<b class="pill shape" data-concept={message.concept}>{message.text}</b>{/if}
+      {#if node !== responder && event?.type !== 'map.switch'}{@render pill(
+          messageAt(node, now),
+        )}{/if}
     </p>
   {/each}
   {#each STORAGE as node (node)}
@@ -128,9 +148,9 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
       {#each RANGES.keys() as range (range)}{@render slot(node, range)}{/each}
     </Server>
   {/each}
-  {#each flights as { text, concept, from, to } (from + to)}
+  {#each flights as { from, to, ...message } (from + to)}
     <p class="ui-center" aria-hidden="true" {@attach travel(progress, { from, to, span })}>
-      <b class="pill shape" data-concept={concept}>{text}</b>
+      {@render pill(message)}
     </p>
   {/each}
 </div>
@@ -168,7 +188,7 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
 }
 
 .writer {
-  margin: 1.3rem 8%;
+  margin: 2.6rem 8% 0;
 }
 
 .map {
@@ -189,20 +209,25 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
   padding-inline: 3%;
 }
 
-.isStale {
+.stale {
   background: var(--c-corrupt);
   color: var(--on-solid);
 }
 
 svg {
-  grid-column: 1 / -1;
+  grid-area: 2 / 1 / auto / -1;
   width: 100%;
   height: 4rem;
   stroke: var(--line-strong);
   stroke-width: 2.5;
 }
 
+.bus {
+  stroke-width: 1;
+}
+
 .pill {
+  position: relative;
   padding-inline: 0.6em;
   border-width: 2px;
   border-radius: 1rem;

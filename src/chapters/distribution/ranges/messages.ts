@@ -1,7 +1,6 @@
 // The messages of the ranges figures: those in flight, and the last one at each storage server.
 
 import { letterOf } from '../../../kit/worlds/nodes.ts';
-import { rangeOf } from './keys.ts';
 import type { RangesState } from './projection.ts';
 import type { RangesEvent } from './world.ts';
 
@@ -10,7 +9,7 @@ interface Message {
   readonly concept?: 'committed' | 'corrupt' | 'durable';
 }
 
-/** A message that travels between two parts of the drawing. */
+/** A message that travels between two ports, which are in the lane between the machines. */
 type Flight = Message & { readonly from: string; readonly to: string };
 
 /** Returns what a server has received or responded in the latest read or write. */
@@ -29,25 +28,26 @@ export function messageAt(
 }
 
 export function flightsOf(event: RangesEvent, after: RangesState): Flight[] {
-  const range = rangeOf(after.key);
   const asked = after.requests.at(-1)?.node ?? 0;
   const at = (node: number) => messageAt(node, after)!;
   switch (event.type) {
     case 'map.switch':
-      return [{ text: 'copy done', from: 'copy', to: `map-${rangeOf(event.key)}` }];
+      return [{ text: 'copy done', from: `port-${event.node}`, to: 'port-map' }];
     case 'client.ask':
-      return [{ ...at(event.node), from: `cache-${range}`, to: `port-${event.node}` }];
+      return [{ ...at(event.node), from: 'port-reader', to: `port-${event.node}` }];
     case 'client.moved':
     case 'client.read':
-      return [{ ...at(asked), from: `port-${asked}`, to: `cache-${range}` }];
+      return [{ ...at(asked), from: `port-${asked}`, to: 'port-reader' }];
     case 'client.locate':
-      return [{ text: `where is ${after.key}?`, from: `cache-${range}`, to: `map-${range}` }];
+      return [{ text: `where is ${after.key}?`, from: 'port-reader', to: 'port-map' }];
     case 'client.learn':
-      return [{ text: `on ${letterOf(event.node)}`, from: `map-${range}`, to: `cache-${range}` }];
+      return [{ text: `on ${letterOf(event.node)}`, from: 'port-map', to: 'port-reader' }];
     case 'client.write':
-      return [{ text: `put ${after.key}`, concept: 'durable', from: 'writer', to: 'node-1' }];
+      return [
+        { text: `put ${after.key}`, concept: 'durable', from: 'port-writer', to: 'port-map' },
+      ];
     case 'range.write':
-      return event.nodes.map((node) => ({ ...at(node), from: 'node-1', to: `port-${node}` }));
+      return event.nodes.map((node) => ({ ...at(node), from: 'port-map', to: `port-${node}` }));
     default:
       return [];
   }

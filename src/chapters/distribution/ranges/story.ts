@@ -13,8 +13,8 @@ import type { RangesAction, RangesEvent } from './world.ts';
 type RangesPassage = Passage<RangesAction, RangesState, RangesEvent>;
 
 /** The time for one message, for one leg of the copy, and for the shortest step. */
-const LEG_MS = 950;
-const COPY_LEG_MS = 1400;
+const LEG_MS = 900;
+const COPY_LEG_MS = 1600;
 const STEP_MS_MIN = 2000;
 
 export function narrate(passage: RangesPassage): StepDrafts {
@@ -72,8 +72,11 @@ function stepEndingAt(
       const node = requests.at(-1)!.node!;
       const focus = `slot-${node}-${range}`;
       if (copy) return { ...copy, focus };
+      const finds = requests.some((one) => !one.node)
+        ? 'asks the coordinator'
+        : `finds ${letterOf(node)}`;
       if (requests[0]?.response === 'moved')
-        return { name: 'Retry', phrase: `Client k finds ${letterOf(node)}, and retries`, focus };
+        return { name: 'Retry', phrase: `Client k ${finds}, and retries`, focus };
       return { name: 'Read', phrase: `Client k reads from ${letterOf(node)}`, focus };
     }
     default:
@@ -113,5 +116,5 @@ export const RANGES_EVENTS: Descriptions<RangesEvent, RangesState> = {
   },
   'client.write': ({ key, value }) => sentence`Client m writes ${code(`${key} = ${value}`)}.`,
   'range.write': ({ nodes, value }, { state: { key } }) =>
-    sentence`Client m writes ${code(`${key} = ${value}`)}. The log delivers the write ${nodes.length > 1 ? `to both ${lettersText(nodes)}, so the copy stays current` : `only to ${lettersText(nodes)}, which owns the range`}.`,
+    sentence`Client m writes ${code(`${key} = ${value}`)}. The coordinator passes the write ${nodes.length > 1 ? `to both ${lettersText(nodes)}, so the copy stays current` : `only to ${lettersText(nodes)}, which owns the range`}.`,
 };

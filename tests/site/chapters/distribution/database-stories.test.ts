@@ -33,7 +33,7 @@ test('distribution/ranges: a range moves under traffic', () => {
   expect(sentences(player)).toMatchInlineSnapshot(`
     [
       "S1 returns 10, the latest value. It serves every read until the map switches to S2.",
-      "Client m writes cod = 11. The log delivers the write to both S1 and S2, so the copy stays current.",
+      "Client m writes cod = 11. The coordinator passes the write to both S1 and S2, so the copy stays current.",
       "The copy is durable, so the map makes S2 the only owner. Clients are not notified.",
       "Client k follows its cache to S1, which no longer owns the range and responds with “moved”.",
       "S2 returns 11, the latest value. The move stopped no client, and the stale cache cost only 2 extra requests.",
