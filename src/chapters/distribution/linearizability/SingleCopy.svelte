@@ -66,7 +66,7 @@ function nudge(event: KeyboardEvent, put: number): void {
 <div class="sheet" style:--lanes={lanes.length}>
   {#each lanes as name (name)}<p>client <b>{name}</b></p>{/each}
   <p><b>single copy</b></p>
-  <p>wrong reads</p>
+  <p>instants tried</p>
   <!-- svelte-ignore a11y_no_static_element_interactions (the sliders inside take the keys) -->
   <div
     class="time"
@@ -124,6 +124,7 @@ function nudge(event: KeyboardEvent, put: number): void {
           style={extent(zone.fromMs - 0.05, Math.min(zone.toMs + 0.05, sweptMs))}
         >
           {[...new Set(zone.wrong.map(({ client }) => client))].join(', ') || 'ok'}
+          {zone.wrong.length === 1 && zone.toMs - zone.fromMs > 2 ? 'wrong' : ''}
         </b>
       {/each}
     </div>

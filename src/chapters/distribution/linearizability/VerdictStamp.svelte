@@ -13,6 +13,6 @@ const STAMPS = { linearizable: 'right', 'not linearizable': 'wrong', unknown: 'o
 <div style:height="2rem">
   <Stamp
     verdict={verdict ? STAMPS[verdict.verdict] : 'open'}
-    word={verdict?.verdict ?? 'not checked yet'}
+    word={verdict?.verdict ?? 'no verdict yet'}
   />
 </div>

@@ -100,7 +100,7 @@ function logStep(entry: Recorded<WorldEvent>, passage: ClusterPassage): StepDraf
   if (event.type === 'net.drop' && event.to === D && event.from === E && !repair)
     return {
       name: 'Crash',
-      phrase: 'E crashes before its no-op arrives',
+      phrase: 'E’s no-op leaves, but never arrives',
       caption: sentence`E crashes before any follower gets its no-op, which has the same index as ${OLD}.`,
       focus: entryParts([E], 2),
     };

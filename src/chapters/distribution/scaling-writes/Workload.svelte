@@ -20,7 +20,9 @@ let { player }: { player: PlayerOf<typeof scaling> } = $props();
 const now = $derived(player.state);
 const others = $derived.by(() => {
   const loads = now.cluster.result?.servers.slice(COORDINATORS).map(({ busy }) => busy) ?? [];
-  return loads.length > 0 ? `${loads.length} more, up to ${percentOf(Math.max(...loads))}%` : '';
+  return loads.length > 0
+    ? `${loads.length} added, the busiest at ${percentOf(Math.max(...loads))}%`
+    : '';
 });
 
 /** Returns a quantity partway from the previous state to the current one. */

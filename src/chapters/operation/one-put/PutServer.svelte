@@ -66,7 +66,7 @@ function conceptOf({ status }: PlacedCopy): string {
   >
     <i class="switch ui-center"><Icon name="power" size={16} /></i>
     <div class="rows">
-      <span class="memory">{hasMemtable ? 'memtable' : 'memory'}</span>
+      <span class="memory">memory</span>
       <span>
         {#if isStorage && stored}
           {#each own.filter(({ status }) => status === 'deleted') as { layer }}<s>

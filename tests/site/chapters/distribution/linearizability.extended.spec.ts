@@ -70,7 +70,7 @@ test('an edit reverses the verdict, and a link reproduces it', {
   await page.goto(PAGE);
   const root = await startFigure(page, 'linearizability');
   await root.getByRole('tab', { name: 'Edit' }).click();
-  await expect(stamp(root)).toHaveText('not checked yet');
+  await expect(stamp(root)).toHaveText('no verdict yet');
 
   const earlier = root.getByRole('button', { name: 'start earlier' });
   await press(earlier, hasTouch);

@@ -74,7 +74,7 @@ export const PHASES = {
   }),
   Crash: (part) => ({
     phrase: `${actorOf(part)} crashes, and receives nothing`,
-    caption: `${actorOf(part)} crashes. Its synced records survive, but every message that reaches it is lost.`,
+    caption: `${actorOf(part)} crashes. It keeps only its log, and every message that reaches it is lost.`,
   }),
   Restart(part) {
     const recovered = part.find('two-phase.recover') ?? part.find('two-phase.coordinate');
