@@ -27,6 +27,13 @@ const stored = $derived(
   ),
 );
 const shown = $derived(own.filter((copy) => copy === stored || /volatile|lost/.test(copy.status)));
+const nameOf = ({ layer }: PlacedCopy) => layer.split(' ')[0];
+/** The kinds of files that have held the put before. */
+const replaced = $derived(
+  new Set(own.filter(({ status }) => status === 'deleted').map(nameOf)).difference(
+    new Set([stored && nameOf(stored)]),
+  ),
+);
 const hasMemtable = $derived(!isDown && own.some((copy) => copy.layer === 'log' && isLive(copy)));
 const role = $derived(
   node === leader ? 'leader' : leader && !isStorage && !isDown ? 'follower' : '',
@@ -69,10 +76,8 @@ function conceptOf({ status }: PlacedCopy): string {
       <span class="memory">memory</span>
       <span>
         {#if isStorage && stored}
-          {#each own.filter(({ status }) => status === 'deleted') as { layer }}<s>
-              {layer}
-            </s>{' '}{/each}
-          {stored.layer.split(' ')[0]}
+          {#each replaced as name (name)}<s>{name}</s>{' '}{/each}
+          {nameOf(stored)}
         {:else}
           disk
         {/if}

@@ -58,7 +58,7 @@ export interface Timer {
   readonly timeoutTicks: number;
 }
 
-/** What a power cut of all machines would do to the put. */
+/** The effect that a power cut of all machines would have on the put. */
 export type Fate = 'is lost' | 'may be lost' | 'survives';
 
 export type PutEvent =

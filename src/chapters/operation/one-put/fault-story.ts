@@ -99,9 +99,8 @@ function faultStage(passage: PutPassage, fault: Fault): Stage {
     from: struck,
     focus: fault.do === 'blackout' ? 'forecast' : `node-${fault.node}`,
     code: isRestart ? 'node.start' : 'node.crash',
-    lastsWhile: (state) =>
-      state.down === before.down ||
-      (!state.leader && state.flights.some(({ timeTicks }) => timeTicks < faultTicks!)),
+    lastsWhile: ({ leader, flights }) =>
+      !leader && flights.some(({ timeTicks }) => timeTicks < faultTicks!),
   };
 }
 

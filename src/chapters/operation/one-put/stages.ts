@@ -11,7 +11,7 @@ import type { PutAction } from './world.ts';
 
 export type PutPassage = Passage<PutAction, PutState, PutEvent>;
 
-/** A step that covers the events up to the last one before which `lastsWhile` holds. */
+/** A step that covers `from`, and the events up to the last one before which `lastsWhile` holds. */
 export interface Stage extends Pick<StepDraft, 'name' | 'caption' | 'from' | 'focus' | 'code'> {
   readonly phrase: NonNullable<StepDraft['phrase']>;
   readonly motionMsMax?: number;
@@ -44,7 +44,9 @@ export function stepsOf(passage: PutPassage, stages: readonly Stage[]): StepDraf
 
   let from = 0;
   return stages.flatMap(({ lastsWhile, motionMsMax = 3000, ...step }) => {
-    const until = moments.findLast((moment) => lastsWhile(stateBefore(moment)));
+    const until =
+      moments.findLast((moment) => lastsWhile(stateBefore(moment))) ??
+      moments.find((moment) => moment === step.from);
     if (!until) return [];
     const played = entries.slice(from, until.index + 1 - first);
     moments = moments.slice(moments.indexOf(until) + 1);

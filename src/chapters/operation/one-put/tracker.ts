@@ -190,8 +190,10 @@ export class PutTracker {
     if (from !== WRITER && to !== WRITER) return undefined;
     if (name === 'decided' && isPutting(this.state) && this.state.began.majority) return 'OK';
     if (this.state.client !== 'reading') return undefined;
-    if (name === 'page') return this.#isCarried ? 'value' : 'nothing';
-    return name === 'read' ? 'read' : undefined;
+    if (name !== 'page') return name === 'read' ? 'read' : undefined;
+    if (this.#isCarried) return 'value';
+    // A committed put is missing only from the reply to a probe, which asks for no entries.
+    return note !== 'ok' ? 'refused' : this.state.began.majority ? undefined : 'nothing';
   }
 
   #onArrival({ type, message, to }: Extract<WorldEvent, { type: 'net.deliver' | 'net.drop' }>) {

@@ -109,7 +109,7 @@ test('operation/one-put: a put is acknowledged long before the servers are done 
       "The storage servers sync their logs, which makes crab durable there too.",
       "Each storage server flushes crab from its full memtable to a table, and deletes its log.",
       "Compaction rewrites crab into a merged table on each server, and deletes the first table.",
-      "Now 6 files contain crab. It was written to 12 files in total, of which only two delayed the OK.",
+      "Now 6 files contain crab. It was written to 12 files in total, because each flush and compaction makes a new copy.",
     ]
   `);
 });

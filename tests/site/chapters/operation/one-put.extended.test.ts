@@ -59,6 +59,11 @@ function strike(before: Played, { cursor, afterTicks }: Moment, action: Untimed)
   if (process.env['SHOW_STORIES'])
     for (const { phrase = '', caption } of steps)
       console.log(`STORY ${captionText(captionOf(phrase))} | ${captionText(caption)}`);
+  expect(steps[0]!.name, where).toBe(action.do === 'restart' ? 'Restart' : 'Crash');
+  expect(
+    steps.some(({ name }) => name === 'Wait'),
+    where,
+  ).toBe(!hasMajority(state));
   if (!state.key) return after;
 
   if (!hasMajority(state)) expect(result, where).toContain('Without a majority');
@@ -68,6 +73,9 @@ function strike(before: Played, { cursor, afterTicks }: Moment, action: Untimed)
     expect(result, where).toContain(isFound ? 'The read finds' : 'is lost');
     expect(result.includes('never told OK'), where).toBe(state.began.done === undefined);
     for (const node of running(state)) expect(!!copyOn(state, node), where).toBe(isFound);
+    expect(state.flights, where).toEqual([]);
+    const cargos = after.entries.slice(cursor).map(({ event }) => 'cargo' in event && event.cargo);
+    expect(cargos.includes('nothing'), where).toBe(!isFound);
     expect(state.fate === 'survives', where).toBe(isFound);
     if (shown.fate === 'survives' || state.began.done) expect(isFound, where).toBe(true);
     if (action.do === 'blackout' && shown.fate !== 'survives')
