@@ -74,7 +74,7 @@ function stepEndingAt(
       if (copy) return { ...copy, focus };
       const finds = requests.some((one) => !one.node)
         ? 'asks the coordinator'
-        : `finds ${letterOf(node)}`;
+        : 'picks a former owner';
       if (requests[0]?.response === 'moved')
         return { name: 'Retry', phrase: `Client k ${finds}, and retries`, focus };
       return { name: 'Read', phrase: `Client k reads from ${letterOf(node)}`, focus };
@@ -108,6 +108,8 @@ export const RANGES_EVENTS: Descriptions<RangesEvent, RangesState> = {
     if (isOld)
       return sentence`${server} returns ${{ concept: 'corrupt', text: `${value}, a stale value` }}, because it missed the write of ${stores[ownerOf(state)]![key]!} and didn’t check that it owns the range.`;
     const result = `${server} returns ${value}, the latest value.`;
+    if (requests[0]?.response === 'moved' && requests.every(({ node }) => node))
+      return `${result} Client k tried this former owner before the coordinator, and has discarded its stale entry.`;
     if (requests[0]?.response === 'moved')
       return `${result} The move stopped no client, and the stale cache cost only ${plural(requests.length - 1, 'extra request')}.`;
     if (joining && rangeOf(joining.key) === rangeOf(key))

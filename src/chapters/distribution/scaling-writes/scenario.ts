@@ -26,7 +26,7 @@ interface Cluster {
 
 export interface ScalingState {
   readonly cluster: Cluster;
-  /** The latest load tests of distinct clusters, oldest first. */
+  /** The first load test, for comparison, and then the latest ones of distinct clusters. */
   readonly tests: readonly Cluster[];
 }
 
@@ -128,7 +128,7 @@ function scenarioOf(id: string): ScalingScenario {
     project({ tests }, { event: cluster }) {
       if (!cluster.result) return { cluster, tests };
       const others = tests.filter((one) => !isSame(one, cluster));
-      return { cluster, tests: [...others, cluster].slice(-TESTS_MAX) };
+      return { cluster, tests: [...others.toSpliced(1, others.length + 1 - TESTS_MAX), cluster] };
     },
     opening: OPENING,
     narrate,

@@ -81,7 +81,9 @@ function outcomeOf(passage: TwoPhasePassage): StepDraft {
     const doubt = `${lettersText(inDoubt(after))} voted yes but cannot commit or abort without the decision, so the locks stay.`;
     const isRefused =
       action.do === 'pay' && passage.find('two-phase.decide')?.event.commit === false;
-    const caption = isRefused ? `The new transfer has aborted. ${doubt}` : doubt + advice;
+    const caption = isRefused
+      ? `The new transfer has aborted. The earlier one keeps its locks, because ${lettersText(inDoubt(after))} voted yes for it and cannot decide.`
+      : doubt + advice;
     return { caption, focus: inDoubt(after).map((node) => `account-${node}`) };
   }
   const [ann, bob] = after.accounts.map(({ balance }) => balance);
