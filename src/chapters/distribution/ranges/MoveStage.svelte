@@ -11,7 +11,7 @@ import { rovingStop } from '../../../kit/ui/roving-stop.ts';
 import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
 import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { existingKey, RANGES, rangeName, rangeOf } from './keys.ts';
-import { flightsOf, messageAt } from './messages.ts';
+import { flightsOf, MAP, messageAt } from './messages.ts';
 import type { ranges } from './scenario.ts';
 import type { RangesAction } from './world.ts';
 
@@ -19,7 +19,7 @@ let { player, hasTraffic = false }: { player: PlayerOf<typeof ranges>; hasTraffi
   $props();
 
 /** The events whose effect appears when their message arrives, instead of when it leaves. */
-const ON_ARRIVAL = ['client.ask', 'client.learn', 'range.write', 'map.switch'];
+const ON_ARRIVAL = ['client.ask', 'client.locate', 'range.write', 'map.switch'];
 const HUES = [45, 160, 265];
 
 const progress = () => player.leg?.progress;
@@ -32,8 +32,6 @@ const now = $derived(event && ON_ARRIVAL.includes(event.type) ? before : player.
 const flights = $derived(event ? flightsOf(event, player.state) : []);
 const written = $derived(now.write ? `${now.key} = ${now.write.value}` : '');
 const isStale = $derived(now.cached.some((node, range) => node && node !== now.owners[range]));
-/** The server whose response client k has received last. */
-const responder = $derived(now.requests.at(-1)?.response && now.requests.at(-1)?.node);
 const selected = $derived(existingKey(now.key));
 
 const joinerOf = (range: number) =>
@@ -52,7 +50,12 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
 {/snippet}
 
 {#snippet pill(message: ReturnType<typeof messageAt>)}
-  {#if message}<b class="pill shape" data-concept={message.concept}>{message.text}</b>{/if}
+  {#if message}
+    <b class={['pill shape', { dot: !message.text }]} data-concept={message.concept}>
+      {#if message.number}<i>{message.number}</i>{/if}
+      {message.text}
+    </b>
+  {/if}
 {/snippet}
 
 {#snippet map(part: 'map' | 'cache', nodes: readonly number[])}
@@ -74,16 +77,21 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
   {const keys = $derived(RANGES[range]!)}
   {const isOwner = $derived(now.owners[range] === node)}
   {const isJoining = $derived(joinerOf(range) === node)}
-  {const from = $derived(isJoining && event?.type === 'range.copy' ? `owned-${range}` : undefined)}
+  {const isCopying = $derived(isJoining && player.entry?.event.type === 'range.copy')}
   <div
     class={['slot', { shape: isOwner || isJoining }]}
     data-concept={isOwner ? 'durable' : isJoining ? 'volatile' : undefined}
     data-part="slot-{node}-{range} {isOwner ? `owned-${range}` : isJoining ? 'copy' : ''}"
     style:--hue={HUES[range]}
   >
-    <div class="tiles ui-equal" {@attach travel(progress, { from, span })}>
-      {#each keys.filter((key) => now.stores[node]?.[key]) as key (key)}
-        <span class="tile entry-card ui-center">
+    <div class="tiles ui-equal">
+      {#each keys.filter((key) => now.stores[node]?.[key]) as key, nth (key)}
+        <span
+          class="tile entry-card ui-center"
+          data-part={isOwner ? `tile-${key}` : undefined}
+          {@attach isCopying &&
+            travel(progress, { from: `tile-${key}`, span: [(2 - nth) / 4, (4 - nth) / 4] })}
+        >
           <b>{key}</b>{now.stores[node]?.[key]}
           {#if isOwner || isJoining}{@render button({ do: 'read', key })}{/if}
         </span>
@@ -123,18 +131,15 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
       {#if message}<line {x1} y1="28%" x2="{16 + 34 * column}%" y2="100%" />{/if}
     {/each}
   </svg>
-  {#each ['reader', 'map', 'writer'] as name, column (name)}
-    <p class="ui-center" data-part="port-{name}" style:grid-area="2 / {column + 1}">
-      {#if column === 0 && responder && flights.length === 0}{@render pill(
-          messageAt(responder, now),
-        )}{/if}
-    </p>
-  {/each}
-  {#each STORAGE as node (node)}
-    <p class="port ui-center" data-part="port-{node}">
-      {#if node !== responder && event?.type !== 'map.switch'}{@render pill(
-          messageAt(node, now),
-        )}{/if}
+  <p data-part="port-reader" style:grid-area="2 / 1"></p>
+  <p data-part="port-writer" style:grid-area="2 / 3"></p>
+  {#each [MAP, ...STORAGE] as node (node)}
+    <p
+      class="ui-center"
+      data-part="port-{node}"
+      style:grid-area={node === MAP ? '2 / 2' : undefined}
+    >
+      {@render pill(event?.type === 'map.switch' ? undefined : messageAt(node, now))}
     </p>
   {/each}
   {#each STORAGE as node (node)}
@@ -226,9 +231,25 @@ svg {
   stroke-width: 1;
 }
 
+.pill i {
+  padding-inline: 0.35em;
+  background: var(--ink);
+  border-radius: 1em;
+  font-style: normal;
+  color: var(--surface);
+}
+
+.pill.dot {
+  width: 0.9rem;
+  height: 0.9rem;
+  padding: 0;
+  background: var(--tone, var(--ink));
+}
+
 .pill {
   position: relative;
-  padding-inline: 0.6em;
+  z-index: 4;
+  padding-inline: 0.4em;
   border-width: 2px;
   border-radius: 1rem;
   line-height: 1.35rem;

@@ -55,7 +55,10 @@ export function project(state: RangesState, { event }: Recorded<RangesEvent>): R
     case 'client.moved':
       return respond(state, 'moved');
     case 'client.learn':
-      return { ...state, cached: state.cached.with(rangeOf(state.key), event.node) };
+      return {
+        ...respond(state, 'value'),
+        cached: state.cached.with(rangeOf(state.key), event.node),
+      };
     case 'client.read': {
       // A client that finds the owner without a lookup has still discarded its cached location.
       const isCached = state.cached[rangeOf(state.key)] === state.requests.at(-1)?.node;

@@ -47,7 +47,7 @@ function stepEndingAt(
   const { joining, requests, key } = state;
   const range = rangeOf(key);
   const isCopying = joining !== undefined && passage.find('range.copy') !== undefined;
-  const serving = `copies while ${letterOf(ownerOf(state))} still serves`;
+  const serving = `copies ${rangeName(key)} while ${letterOf(ownerOf(state))} still serves`;
   const copy = isCopying && { name: 'Copy', phrase: `${letterOf(joining.node)} ${serving}` };
   switch (event.type) {
     case 'range.copy':
@@ -58,12 +58,12 @@ function stepEndingAt(
     }
     case 'map.switch': {
       const moved = rangeOf(event.key);
-      const phrase = `The map switches to ${letterOf(event.node)}`;
+      const phrase = `${letterOf(event.node)} takes over, but k isn’t told`;
       return { name: 'Switch', phrase, focus: [`map-${moved}`, `slot-${event.node}-${moved}`] };
     }
     case 'client.moved': {
       const isDetail = isCopying || entry !== passage.all('client.moved').at(-1);
-      const phrase = 'The old owner rejects a stale request';
+      const phrase = `k still asks ${letterOf(event.node)}, which responds “moved”`;
       return { name: 'Redirect', phrase, focus: `cache-${range}`, isDetail };
     }
     case 'client.learn':
