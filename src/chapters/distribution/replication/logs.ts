@@ -100,7 +100,8 @@ function logStep(entry: Recorded<WorldEvent>, passage: ClusterPassage): StepDraf
   if (event.type === 'net.drop' && event.to === D && event.from === E && !repair)
     return {
       name: 'Crash',
-      phrase: 'E’s no-op leaves, but never arrives',
+      phrase: 'E appends a no-op, and then crashes',
+      motionMs: STEP_MS / 3,
       caption: sentence`E crashes before any follower gets its no-op, which has the same index as ${OLD}.`,
       focus: entryParts([E], 2),
     };
@@ -149,7 +150,8 @@ function electionStep(at: Recorded<WorldEvent>, passage: ClusterPassage, index: 
   const voters = votes.flatMap(([from, to]) => (to === at.node && from !== to ? [from] : []));
   return {
     name: 'Vote',
-    phrase: `${start} asks for votes`,
+    phrase:
+      crashed === at.node ? `${name} restarts and campaigns without D` : `${start} asks for votes`,
     caption: `${start} is elected in term ${term} with votes from ${lettersText(voters.toSorted())}. It appends a no-op.`,
     from: passage.find(
       'raft.role',
@@ -203,7 +205,7 @@ function fateOfOld(passage: ClusterPassage): StepDraft {
     return { phrase, caption, motionMs: 1.6 * STEP_MS, focus: entryParts(losers, 2) };
   }
   if (isOldCommitted(after)) {
-    const caption = sentence`The leader’s own no-op is on a majority, which commits it and every entry before it, including ${OLD}.`;
+    const caption = sentence`If A keeps running, its own no-op reaches a majority. That commits the no-op and every entry before it, including ${OLD}.`;
     return { phrase: 'A’s no-op reaches a majority', caption, motionMs: 2 * STEP_MS, focus };
   }
   if (holders.length >= majority(ALL.length)) {

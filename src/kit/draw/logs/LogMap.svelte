@@ -139,7 +139,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
         {:else}is idle{/if}
       </p>
     {/if}
-    <div class={['servers', { moving: player.isMoving && !isStill }]}>
+    <div class="servers">
       <p class="heading">Log index</p>
       {#each nodes as node, at (node.id)}
         {const { id, machine, role, term } = $derived(node)}
@@ -369,11 +369,6 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
   font-weight: 600;
   color: var(--r-candidate);
   pointer-events: none;
-}
-
-/* A traveling message stays in sight, and one at rest does not cover a note. */
-.moving .note {
-  z-index: 2;
 }
 
 .refusal {
