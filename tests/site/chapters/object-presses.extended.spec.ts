@@ -75,10 +75,9 @@ const lastAction = (figure: Locator) =>
   figure.evaluate((root) => (root as unknown as Hooked).ferrisFigure.run.history.actions.at(-1));
 
 for (const [id, referrals] of Object.entries(REFERRALS))
-  test(`${PAGES[id]}: an object names the place for its experiment`, { tag: '@phone' }, async ({
-    page,
-    hasTouch,
-  }) => {
+  test(`${PAGES[id]}: an object of ${id} names the place for its experiment`, {
+    tag: '@phone',
+  }, async ({ page, hasTouch }) => {
     const trouble = watchForTrouble(page);
     await page.goto(`${PAGES[id]}/`);
     const figure = await startFigure(page, id);

@@ -124,7 +124,9 @@ function nudge(event: KeyboardEvent, put: number): void {
           style={extent(zone.fromMs - 0.05, Math.min(zone.toMs + 0.05, sweptMs))}
         >
           {[...new Set(zone.wrong.map(({ client }) => client))].join(', ') || 'ok'}
-          {zone.wrong.length === 1 && zone.toMs - zone.fromMs > 2 ? 'wrong' : ''}
+          {zone.wrong.length === 1 && Math.min(zone.toMs, sweptMs) - zone.fromMs > 2.8
+            ? 'wrong'
+            : ''}
         </b>
       {/each}
     </div>

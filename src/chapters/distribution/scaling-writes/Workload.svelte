@@ -89,13 +89,13 @@ const bars = $derived(
 }
 
 .others {
-  height: 1.2rem;
+  height: 1.9rem; /* leaves room for the crown */
   text-align: end;
 }
 
 ul {
   display: flex;
-  height: calc(10rem + var(--stage-spare, 0px));
+  height: calc(9.3rem + var(--stage-spare, 0px));
   margin-bottom: var(--space-2);
 }
 

@@ -35,7 +35,7 @@ const namesOf = (entries: readonly Recorded<unknown>[]) =>
 export const PHASES = {
   Prepare: (part) => ({
     phrase: `${actorOf(part)} asks both servers to prepare`,
-    caption: `${actorOf(part)} asks A and B to prepare a transfer of $${part.find('two-phase.begin')?.event.amount} from Ann to Bob.`,
+    caption: `${actorOf(part)} asks A and B to prepare a transfer of $${part.find('two-phase.begin')?.event.amount} from Ann to Bob.${part.before.requests.length > 1 ? ' The logs show only unfinished transfers.' : ''}`,
   }),
   Vote(part) {
     const votes = part.all('two-phase.vote');
