@@ -123,21 +123,22 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
     {@render button({ do: 'write', key: selected })}
   </div>
   <svg aria-hidden="true">
-    <line class="bus" x1="16%" x2="84%" y1="28%" y2="28%" />
-    {#each ['16%', '50%', '84%'] as x (x)}<line class="bus" x1={x} x2={x} y2="28%" />{/each}
+    <line class="bus" x1="16%" x2="84%" y1="17" y2="17" />
+    {#each ['16%', '50%', '84%'] as x (x)}<line class="bus" x1={x} x2={x} y2="17" />{/each}
+    {#if messageAt(MAP, player.state)}<line x1="16%" x2="50%" y1="17" y2="17" />{/if}
     {#each STORAGE as node, column (node)}
       {const message = $derived(messageAt(node, now) ?? messageAt(node, player.state))}
       {const x1 = $derived(message?.concept === 'durable' ? '50%' : '16%')}
-      {#if message}<line {x1} y1="28%" x2="{16 + 34 * column}%" y2="100%" />{/if}
+      {#if message}<line {x1} y1="17" x2="{16 + 34 * column}%" y2="100%" />{/if}
     {/each}
   </svg>
   <p data-part="port-reader" style:grid-area="2 / 1"></p>
   <p data-part="port-writer" style:grid-area="2 / 3"></p>
-  {#each [MAP, ...STORAGE] as node (node)}
+  {#each [MAP, ...STORAGE] as node, nth (node)}
     <p
       class="ui-center"
       data-part="port-{node}"
-      style:grid-area={node === MAP ? '2 / 2' : undefined}
+      style:grid-area={node === MAP ? '2 / 2' : `4 / ${nth}`}
     >
       {@render pill(event?.type === 'map.switch' ? undefined : messageAt(node, now))}
     </p>
@@ -164,7 +165,7 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
 .move {
   position: relative;
   display: grid;
-  grid-template: 7.1rem 2.2rem 1.8rem 10.2rem / repeat(3, minmax(0, 1fr));
+  grid-template: 7.1rem 2.1rem var(--lane-gap, 2rem) 1.8rem 10.2rem / repeat(3, minmax(0, 1fr));
   column-gap: 2%;
   font-size: var(--machine-text, var(--text-label));
   text-align: center;
@@ -220,9 +221,9 @@ const moveOf = (key: string, to: number): RangesAction => ({ do: 'move', key, to
 }
 
 svg {
-  grid-area: 2 / 1 / auto / -1;
+  grid-area: 2 / 1 / 5 / -1;
   width: 100%;
-  height: 4rem;
+  height: 100%;
   stroke: var(--line-strong);
   stroke-width: 2.5;
 }
@@ -286,6 +287,7 @@ svg {
   .move {
     --machine-text: var(--text-ui);
     --panel-height: 1.5rem;
+    --lane-gap: 0.1rem;
   }
 }
 </style>

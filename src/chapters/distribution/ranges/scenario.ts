@@ -71,7 +71,7 @@ export const ranges = rangesScenario({
   setupCount: 3,
   opening: 'Nine keys are divided into three ranges on three servers.',
   prompt:
-    'Client k reads from S1, and has cached the range map. Move a range to an empty place, and press any key to read it during the move.',
+    'Client k reads from S1, and has cached the range map. Move a range to an empty place, and press a stored key to read it during the move.',
   checksMap: true,
 });
 

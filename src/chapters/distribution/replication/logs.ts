@@ -148,11 +148,18 @@ function electionStep(at: Recorded<WorldEvent>, passage: ClusterPassage, index: 
   const start = crashed === at.node ? `${name} restarts, and` : subject;
   const { term, votes = [] } = passage.stateAfter(at).terms.at(-1) ?? {};
   const voters = votes.flatMap(([from, to]) => (to === at.node && from !== to ? [from] : []));
+  const holders = holdersOf(passage.before);
+  const outvoted = holders.includes(at.node)
+    ? undefined
+    : voters.find((id) => holders.includes(id));
+  const sequel = outvoted
+    ? `${letterOf(outvoted)} has x=old, but ${name}’s log ends in a later term.`
+    : 'It appends a no-op.';
   return {
     name: 'Vote',
     phrase:
       crashed === at.node ? `${name} restarts and campaigns without D` : `${start} asks for votes`,
-    caption: `${start} is elected in term ${term} with votes from ${lettersText(voters.toSorted())}. It appends a no-op.`,
+    caption: `${start} is elected in term ${term} with votes from ${lettersText(voters.toSorted())}. ${sequel}`,
     from: passage.find(
       'raft.role',
       ({ event }) => event.role === 'candidate' && event.term === term,
