@@ -23,10 +23,10 @@ test('overlapping reads fit a single copy', { tag: '@phone' }, async ({ page, ha
   const root = await startFigure(page, 'linearizability');
   await press(root.getByRole('button', { name: 'Try every instant' }), hasTouch);
   await toTheEnd(root);
-  await expect(root.locator('.zones > b')).toHaveText(['c', 'b, c', 'b']);
+  await expect(root.locator('.zones > b')).toHaveText(['c wrong', 'b, c', 'b wrong']);
   await press(root.getByRole('button', { name: 'c starts earlier' }), hasTouch);
   await toTheEnd(root);
-  await expect(root.locator('.zones > b')).toHaveText(['c', 'ok', 'b']);
+  await expect(root.locator('.zones > b')).toHaveText([/^c/, 'ok', /^b/]);
   await expect(wrongReads(root)).toHaveCount(0);
 });
 

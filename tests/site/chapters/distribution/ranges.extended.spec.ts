@@ -14,7 +14,8 @@ import { watchForTrouble } from '../../../support/browser/pages.ts';
 
 const PAGE = 'distribution/ranges/';
 
-const responses = (figure: Locator) => figure.locator('.port');
+const responses = (figure: Locator) =>
+  figure.locator('[data-part="port-11"], [data-part="port-12"], [data-part="port-13"]');
 const rowOf = (figure: Locator, part: string) => figure.locator(`[data-part="${part}"]`);
 
 test('a drawn or a typed key is read', { tag: '@phone' }, async ({ page, hasTouch }) => {
@@ -53,7 +54,7 @@ test('a key is read in the middle of a move', { tag: '@phone' }, async ({ page, 
   await expect(responses(figure)).toHaveText(['', 'dab = 4', '']);
   await press(figure.getByRole('button', { name: 'Finish the move' }), hasTouch);
   await toTheEnd(figure);
-  await expect(responses(figure)).toHaveText(['moved', 'moved', 'fly = 7']);
+  await expect(responses(figure)).toHaveText(['2 moved', '1 moved', '4 fly = 7']);
   await expect(rowOf(figure, 'cache-1')).toContainText('S3');
   expect(trouble).toEqual([]);
 });
@@ -89,7 +90,7 @@ test('the figure works by keyboard', async ({ page }) => {
   await expect(figure.locator(':focus')).toHaveAccessibleName('Move dab–fly to S1');
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
-  await expect(responses(figure)).toHaveText(['fly = 7', 'moved', '']);
+  await expect(responses(figure)).toHaveText(['2 fly = 7', '1 moved', '']);
 });
 
 test('the engine answers the prediction about the stale map', async ({ page, hasTouch }) => {
