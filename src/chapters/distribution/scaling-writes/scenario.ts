@@ -79,6 +79,7 @@ function narrate(passage: Passage<ScalingAction, ScalingState, Cluster>): StepDr
     .filter((entry) => !isSame(entry.event, passage.stateBefore(entry).cluster))
     .map((entry, nth) => ({
       ...changeText(passage.stateBefore(entry).cluster, entry.event),
+      focus: `test-${entry.event.line}-${entry.event.servers}`,
       from: entry,
       until: entry,
       isContinuous: true,
