@@ -46,7 +46,7 @@ const groups = [
     'text',
     'node_modules/svelte/src/events/index.js',
     'src/kit/ui/((Lazy|Prose).svelte|format.ts)',
-    'src/kit/play/(caption|concepts).ts',
+    'src/kit/play/(caption|concepts|full).ts',
     'src/kit/page/(data-saver|idle).ts',
     'src/kit/(worlds/nodes|draw/cluster/names).ts',
   ),
@@ -59,7 +59,11 @@ const groups = [
     'src/kit/play/(action-schema|branches|history|keys|moment|motion|narration|pace|press|repeats).ts',
     'src/kit/play/((playback|run-player|player|story).svelte|scenario|sentence|state-hash|steps).ts',
   ),
-  only('machines', 'src/kit/draw/(Server|Laptop).svelte'),
+  only(
+    'machines',
+    'src/kit/draw/((Server|Laptop).svelte|fold-labels.ts)',
+    'src/kit/ui/roving-stop.ts',
+  ),
   only('cluster-state', 'src/kit/worlds/projections/cluster[a-z-]*.ts'),
 ];
 

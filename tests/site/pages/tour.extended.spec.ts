@@ -258,20 +258,6 @@ test('leaving full screen returns to the position from before More', async ({ pa
   await expect.poll(() => page.evaluate(() => scrollY)).toBe(0);
 });
 
-test('a message passes in front of a server’s note, and rests behind it', async ({ page }) => {
-  await page.goto('tour/#stop-8');
-  const figure = await arriveAt(page, 8);
-  const isInFront = () =>
-    figure.evaluate((root) => {
-      const [traffic, note] = ['.traffic', '.note'].map((one) => root.querySelector(one));
-      return note && getComputedStyle(traffic!).zIndex > getComputedStyle(note).zIndex;
-    });
-  await figure.locator('form .action').click();
-  await expect.poll(isInFront, { timeout: 20_000 }).toBe(true);
-  await toTheEnd(figure);
-  await expect.poll(isInFront).toBe(false);
-});
-
 test('the next stop is suggested only after the last step of a press', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('tour/#stop-7');

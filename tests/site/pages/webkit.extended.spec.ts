@@ -148,7 +148,7 @@ test('WebKit: dragging does not select labels, and meaningful lines are drawn', 
     return sheet.flat();
   });
   expect(select).toContain('none');
-  await browser.goto(`${baseURL}distribution/real-log/`);
+  await browser.goto(`${baseURL}operation/one-put/`);
   const styles = () =>
     browser.evaluate(() =>
       [...document.querySelectorAll('[data-figure] *')].map(
