@@ -148,10 +148,10 @@ test('WebKit: dragging does not select labels, and meaningful lines are drawn', 
     return sheet.flat();
   });
   expect(select).toContain('none');
-  await browser.goto(`${baseURL}operation/one-put/`);
+  await browser.goto(`${baseURL}contribute/look/`);
   const styles = () =>
     browser.evaluate(() =>
-      [...document.querySelectorAll('[data-figure] *')].map(
+      [...document.querySelectorAll('.concept')].map(
         (element) => getComputedStyle(element).textDecorationStyle,
       ),
     );
