@@ -29,11 +29,11 @@ export async function checkOpeningFigure(page: Page, path: string): Promise<void
   // The next frame delivers the resize event, whose handler would undo an earlier scroll.
   await page.evaluate(() => new Promise(requestAnimationFrame));
   await page.evaluate(() => scrollTo(0, 0)); // a figure in the margin moves with the reader
+  // Until the margin has shown the figure again, its parts wait outside it (beside.css).
+  await soft.poll(() => overflowingControls(figure), 'the controls fit their column').toEqual([]);
   await soft
     .poll(() => bottomOf(figure), 'a laptop shows the figure on arrival')
     .toBeLessThanOrEqual(LAPTOP.height);
-
-  soft(await overflowingControls(figure), 'the controls fit their column').toEqual([]);
 
   const height = PHONE_HEIGHT_OF[path] ?? SHORT_PHONE.height;
   await page.setViewportSize({ ...SHORT_PHONE, height });
