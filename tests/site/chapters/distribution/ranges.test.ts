@@ -68,7 +68,7 @@ describe('a move under traffic', () => {
         );
         expect(read).toMatchObject({ value: stores[ownerOf(state)]?.[key], isOld: false });
         expect(text).toContain(`S${requests.at(-1)!.node! - 10} returns ${read.value}`);
-        expect(text.includes('extra request')).toBe(requests[0]?.response === 'moved');
+        expect(/extra request|former owner/.test(text)).toBe(requests[0]?.response === 'moved');
       }
   }
 
@@ -136,7 +136,7 @@ describe('a move under traffic', () => {
     const { state } = resultOf(BUSY_MOVE);
     expect(state.requests).toEqual([
       { node: 11, response: 'moved' },
-      {},
+      { response: 'value' },
       { node: 12, response: 'value' },
     ]);
     expect([state.stores[11]?.['cod'], state.stores[12]?.['cod']]).toEqual([11, 11]);
