@@ -72,11 +72,11 @@ function stepEndingAt(
       const node = requests.at(-1)!.node!;
       const focus = `slot-${node}-${range}`;
       if (copy) return { ...copy, focus };
-      const finds = requests.some((one) => !one.node)
-        ? 'asks the coordinator'
-        : 'picks a former owner';
+      const retry = requests.some((one) => !one.node)
+        ? 'asks the coordinator, and retries'
+        : 'retries on a former owner';
       if (requests[0]?.response === 'moved')
-        return { name: 'Retry', phrase: `Client k ${finds}, and retries`, focus };
+        return { name: 'Retry', phrase: `Client k ${retry}`, focus };
       return { name: 'Read', phrase: `Client k reads from ${letterOf(node)}`, focus };
     }
     default:
