@@ -15,7 +15,7 @@ interface Props {
 let { name = 'Log', records, part = 'log', children }: Props = $props();
 </script>
 
-<div class="log" data-part={part}>
+<div class="log log-tape" data-part={part}>
   <b>{name}</b>
   {#if records}<Cells cells={records} label={name} />{/if}
   {@render children?.()}
@@ -29,10 +29,6 @@ let { name = 'Log', records, part = 'log', children }: Props = $props();
   align-items: center;
   min-height: var(--log-height, 2.5rem);
   padding-block: 3px;
-  background: var(--band);
-  border: var(--stroke) solid var(--ink);
-  border-inline-end: 0;
-  border-inline-start-width: 4px;
 }
 
 b {

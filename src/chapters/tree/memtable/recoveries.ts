@@ -1,16 +1,14 @@
-// Finds out what a recovery would read after a power cut at any position of a run. The run is
-// repeated on a separate disk, whose durable files are copied after each event, and a store is
-// opened on a copy. None of this enters the figure's trace, whose events share links count.
+// Finds out what a recovery would read after a power cut at any position of a run, by opening a
+// store on a copy of the durable files.
 
 import { type EngineEvent, FaultyFiles, Store } from '../../../kit/engine.ts';
 import { nextTask } from '../../../kit/page/idle.ts';
-import { type History, isSame, run, scriptOf } from '../../../kit/play/history.ts';
+import { type History, isSame, scriptOf } from '../../../kit/play/history.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { type DiskCopy, durableCopies } from '../../../kit/worlds/store/durable-copies.ts';
 import { FLUSH, FULL, memtable } from './scenario.ts';
 import { filesText } from './words.ts';
-import { type MemtableAction, MemtableWorld } from './world.ts';
-
-type DiskCopy = ReturnType<FaultyFiles['durableCopy']> | undefined;
+import type { MemtableAction } from './world.ts';
 
 const FIRST_FLUSH = { ...scriptOf(memtable), actions: [...FULL, FLUSH] };
 let firstCopies: DiskCopy[] | undefined;
@@ -26,17 +24,7 @@ export async function prepareRecoveries(): Promise<void> {
 /** Returns the files that would survive a power cut, by cursor position. */
 export function copiesOf(history: History<MemtableAction>): DiskCopy[] {
   if (firstCopies && isSame(history, FIRST_FLUSH)) return firstCopies;
-  const copies: DiskCopy[] = [undefined];
-  let world: MemtableWorld | undefined;
-  const create: typeof memtable.create = (context) => {
-    const trace: typeof context.trace = (event) => {
-      copies.push(world?.store.disk.durableCopy());
-      context.trace(event);
-    };
-    return (world = new MemtableWorld({ ...context, trace }));
-  };
-  run({ ...memtable, create }, history);
-  return copies;
+  return durableCopies(memtable, history, (world) => world.store.disk);
 }
 
 /** Recovers a store from a copy, and describes its keys and the files that held them. */

@@ -1,44 +1,57 @@
 <script lang="ts">
 // An entry, which looks the same in every place: its key above its value, in the key's color. A
 // tombstone is dark and rounded. Without room for a label, the entry is a stripe.
-import type { Entry } from '../../worlds/lsm/state.ts';
+// `--card-width`, `--card-height` and `--card-text` set its size.
+import type { HTMLAttributes } from 'svelte/elements';
 import { entryText, visible } from '../../worlds/lsm/words.ts';
 import { hueOf, lengthOf } from './layout.ts';
 
-interface Props {
-  entry: Entry;
+interface Props extends HTMLAttributes<HTMLSpanElement> {
+  entry: {
+    readonly key: string;
+    /** Null for a tombstone. A card without a value, such as a request, shows only its key. */
+    readonly value?: string | null;
+    readonly sequence?: number;
+    /** The state of its bytes. An entry that is not synced is `volatile`. */
+    readonly record?: 'volatile' | 'durable' | 'lost' | 'corrupt' | undefined;
+  };
   /** The kind of place that holds the entry. */
   kind?: string;
   part?: string;
   isStripe?: boolean;
+  /** Puts the value beside the key, for a low card. */
+  isRow?: boolean;
   /** Set if a newer version hides this one. */
   isHidden?: boolean;
 }
-let { entry, kind, part, isStripe = false, isHidden = false }: Props = $props();
+let { entry, kind, part, isStripe, isRow, isHidden, ...attributes }: Props = $props();
 
+const { key, value } = $derived(entry);
 /** A long key is truncated before its last characters, which often distinguish it. */
-const [start, end] = $derived(
-  /^(.{6,})(.{4})$/u.exec(visible(entry.key))?.slice(1) ?? [visible(entry.key)],
-);
+const [start, end] = $derived(/^(.{6,})(.{4})$/u.exec(visible(key))?.slice(1) ?? [visible(key)]);
 </script>
 
 <span
-  class={[
-    'entry entry-card',
-    { stripe: isStripe, hidden: isHidden, tombstone: entry.value === null },
-  ]}
   translate="no"
-  title={entryText(entry)}
+  title={value === undefined ? visible(key) : entryText({ key, value })}
   data-in={kind}
   data-sequence={entry.sequence}
   data-part={part}
   data-concept={entry.record}
+  {...attributes}
+  class={[
+    'entry entry-card',
+    { stripe: isStripe, row: isRow, hidden: isHidden, tombstone: value === null },
+    attributes.class,
+  ]}
   style:--length={lengthOf(entry)}
-  style:--hue={hueOf(entry.key)}
+  style:--hue={hueOf(key)}
 >
   {#if !isStripe}
     <b dir="auto"><span>{start}</span>{end}</b>
-    <span dir="auto">{entry.value === null ? 'deleted' : visible(entry.value)}</span>
+    {#if value !== undefined}
+      <span dir="auto">{value === null ? 'deleted' : visible(value)}</span>
+    {/if}
   {/if}
 </span>
 
@@ -49,17 +62,23 @@ const [start, end] = $derived(
   display: grid;
   flex: 0 var(--length) auto;
   align-content: center;
-  width: max(var(--card-width), var(--length) * 0.58em);
+  width: max(var(--card-width, 3.75rem), var(--length) * 0.58em);
   min-width: 0;
-  height: var(--card-height);
-  font-size: var(--card-text);
+  height: var(--card-height, 2.25rem);
+  font-size: var(--card-text, var(--text-label));
   line-height: 1.05;
   text-align: center;
 }
 
+.row,
 b {
   display: flex;
   justify-content: center;
+}
+
+.row {
+  gap: 0.35em;
+  align-items: center;
 }
 
 .entry * {
@@ -86,11 +105,6 @@ b {
   background: var(--ink);
 }
 
-/* A log record has a frame that shows whether it is synced. */
-[data-concept='durable'] {
-  box-shadow: 0 0 0 2.5px var(--tone);
-}
-
 [data-concept='volatile'] {
   border: 2px dashed var(--tone);
 }
@@ -99,5 +113,12 @@ b {
   background: none;
   border: var(--stroke) dotted var(--tone);
   color: var(--ink-soft);
+}
+
+[data-concept='corrupt'] {
+  padding-inline-end: 8px;
+  background: linear-gradient(var(--tone) 0 0) 100% 0 / 8.5px 100% no-repeat var(--fill);
+  border-color: var(--tone);
+  clip-path: var(--torn-edge);
 }
 </style>

@@ -21,7 +21,7 @@ export function hueOf(key: string): number {
 }
 
 /** Returns the number of characters that an entry's card should have room for. */
-export function lengthOf({ key, value }: Entry): number {
+export function lengthOf({ key, value }: { key: string; value?: string | null }): number {
   return Math.min(Math.max(key.length, value?.length ?? 0, 6), 24);
 }
 

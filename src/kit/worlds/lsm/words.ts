@@ -28,7 +28,7 @@ export function looksUnsorted(entries: readonly Row[], { key }: Row): boolean {
   return entries.some((other) => key < other.key && other.key.toLowerCase() < key.toLowerCase());
 }
 
-export function entryText({ key, value }: Row): string {
+export function entryText({ key, value }: Pick<Row, 'key' | 'value'>): string {
   return value === null ? `tombstone for ${visible(key)}` : `${visible(key)} = ${visible(value)}`;
 }
 
