@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { NOT_YET } from '../../../src/chapters/durability/group-commit/projection.ts';
 import { groupCommit, loadUnder } from '../../../src/chapters/durability/group-commit/scenario.ts';
 import { crash } from '../../../src/chapters/durability/recovery/commands.ts';
-import { crashAnywhere } from '../../../src/chapters/durability/recovery/scenario.ts';
+import { crashAnywhere, TORN } from '../../../src/chapters/durability/recovery/scenario.ts';
 import { order } from '../../../src/chapters/memory/order/scenario.ts';
 import { manifest } from '../../../src/chapters/tree/manifest/scenario.ts';
 import { switchedSuperblockOf, tablesOf } from '../../../src/chapters/tree/manifest/view.ts';
@@ -23,7 +23,12 @@ test('durability/group-commit: the disk is busy for as long as the sentence says
 });
 
 test('durability/recovery: the power is back before recovery is said to restore writes', () => {
-  expect(stateUnder(framesOf(crashAnywhere, crash), 3).store.files.power).not.toBe('off');
+  expect(
+    stateUnder(
+      framesOf(crashAnywhere, (player) => crash(player, TORN)),
+      2,
+    ).store.files.power,
+  ).not.toBe('off');
 });
 
 test('tree/manifest: the manifest figure names only files that it draws', {

@@ -2,6 +2,7 @@
 // A log with a gap, and the balance that recovery makes of it.
 
 import Log from '../../../kit/draw/Log.svelte';
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
 import { PAYMENTS, RUNS } from './what-if.ts';
@@ -39,14 +40,11 @@ function describe({ recovery, balance }: (typeof RUNS)[number]): Position {
     <Log>
       <div class="ui-equal">
         {#each PAYMENTS as { name, amount, sync }, index (name)}
-          <p
-            class="shape ui-center"
-            data-concept={sync === 'full' ? 'durable' : survived[index] ? 'volatile' : 'lost'}
-          >
-            <span>{name}</span><b>{dollars(amount)}</b><span>
-              {sync === 'full' ? 'synced' : 'unsynced'}
-            </span>
-          </p>
+          {const record = $derived(survived[index] ? 'durable' : 'lost')}
+          <div>
+            <Card entry={{ key: name, value: dollars(amount), record }} />
+            <span class="ui-small">{sync === 'full' ? 'was synced' : 'was not synced'}</span>
+          </div>
         {/each}
       </div>
     </Log>
@@ -70,21 +68,19 @@ function describe({ recovery, balance }: (typeof RUNS)[number]): Position {
 <style>
 .ui-equal {
   gap: var(--space-1);
+  --card-height: 3rem;
+  --card-text: var(--text-ui);
   align-items: center;
   padding-block: var(--space-1);
-}
-
-.shape {
-  padding-block: var(--space-1);
   text-align: center;
-}
-
-p b {
-  font-size: var(--text-prose);
 }
 
 .replay {
   margin-inline-start: 2.6rem;
   text-align: center;
+}
+
+.ui-equal :global(.entry) {
+  width: 100%;
 }
 </style>

@@ -17,15 +17,13 @@ import {
 import type { CrashAction } from './world.ts';
 
 const OPERATIONS_MAX = 20;
-const ROLL_MAX = 9999;
 
 const isText = matching(/^.{0,200}$/s);
 
 export const ACTIONS: ActionTable<CrashAction> = {
   disk: {
-    label: ({ keeps, lies }) =>
-      lies ? 'A disk that lies' : `Unsynced data kept: ${keeps === 'chance' ? 'random' : keeps}`,
-    fields: { keeps: oneOf(SURVIVALS), roll: integer(0, ROLL_MAX), lies: boolean },
+    label: ({ lies }) => (lies ? 'A disk that lies' : 'An honest disk'),
+    fields: { lies: boolean },
   },
   write: {
     label: ({ operations, sync }) => `Write ${operationsText(operations)}, sync ${sync}`,
@@ -43,6 +41,7 @@ export const ACTIONS: ActionTable<CrashAction> = {
     label: ({ survive }) => RESTART_LABELS[survive],
     fields: {
       survive: oneOf(SURVIVALS),
+      tears: optional(integer()),
       luck: optional(integer()),
       recovery: optional(
         oneOf(['tolerate-torn-tail', 'absolute', 'point-in-time', 'skip-corrupt']),

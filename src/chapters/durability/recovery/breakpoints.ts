@@ -13,13 +13,6 @@ export default {
       labeled('found', "found ? 'invalid: ' + found.reason : 'the end of the log'"),
     ],
   },
-  'store.open.begin': {
-    path: 'engine/lsm/recover-store.ts',
-    symbol: 'recoverStore',
-    line: 'const found',
-    isNext: true,
-    values: [labeled('logs on disk', 'found.wal'), labeled('tables on disk', 'found.table')],
-  },
   synced: {
     ...store['store.write.acknowledge'],
     note: 'The log was just synced. Mode full syncs every write, and mode normal syncs once enough bytes accumulate.',
@@ -39,11 +32,5 @@ export default {
     symbol: 'checkTables',
     line: 'throw new',
     values: ['name'],
-  },
-  badTable: {
-    path: 'engine/lsm/scan.ts',
-    symbol: 'Scan.#fail',
-    line: 'this.#failure = error',
-    values: ['error.code', 'error.message'],
   },
 } satisfies Breakpoints;

@@ -1,40 +1,40 @@
-// The commands of the crash figure. Its run has at most one power cut, and every command first
-// takes that cut back.
+// The commands of the recovery figures that go back to a power cut, and give it another outcome.
 
-import { cutAndRestart } from '../../../kit/play/crash.ts';
+import { actionsAt } from '../../../kit/play/history.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { restartAt } from './outcome.ts';
-import type { crashAnywhere } from './scenario.ts';
-import { type DiskChoice, HONEST_DISK } from './world.ts';
+import { recordsOf } from './files.ts';
+import { CUT, type crashAnywhere, TORN } from './scenario.ts';
+import type { CrashAction, Restart } from './world.ts';
 
 export type CrashPlayer = PlayerOf<typeof crashAnywhere>;
 
-/** Returns the disk behavior of the current history. */
-export function diskOf({ run }: CrashPlayer): DiskChoice {
-  return run.history.actions.find((action) => action.do === 'disk') ?? HONEST_DISK;
+/** Returns the cursor positions at which the power has been cut, and then the current one. */
+function cutsOf({ entries, cursor }: CrashPlayer): number[] {
+  const cuts = entries.filter(({ event, index }) => event.type === 'power.cut' && index < cursor);
+  return [...cuts.map(({ index }) => index), cursor];
 }
 
-/** Returns the cursor position at which the power is cut, or Infinity if it never is. */
-export function cutCursorOf({ entries }: CrashPlayer): number {
-  return entries.find(({ event }) => event.type === 'power.cut')?.index ?? Infinity;
+/** Returns the run's first restart, which decides what becomes of the unsynced records. */
+export function restartOf({ run }: CrashPlayer): Restart {
+  return run.history.actions.find((action) => action.do === 'restart') ?? TORN;
 }
 
-/** Reruns the writes without a power cut, up to the same position, with a change to the disk. */
-export function rerun(player: CrashPlayer, change: Partial<DiskChoice> = {}): void {
-  const { history } = player.run;
-  const done = history.actions.filter((action) => !/^(disk|cut|restart)$/.test(action.do));
-  // A power cut discards the rest of the script, which returns unless the reader departed from it.
-  const script = player.scenario.script.slice(1);
-  const isScript = JSON.stringify(done) === JSON.stringify(script.slice(0, done.length));
-  const actions = [
-    { do: 'disk', ...diskOf(player), ...change } as const,
-    ...(isScript ? script : done),
-  ];
-  player.replace({ ...history, actions }, 'script', Math.min(player.cursor, cutCursorOf(player)));
+/** Repeats the first power cut, or makes one at the cursor, with another restart or another disk. */
+export function crash(player: CrashPlayer, restart: Restart, lies = player.state.isLying): void {
+  const actions = actionsAt(player.run, cutsOf(player)[0]!, CUT);
+  const disk: CrashAction = { do: 'disk', lies };
+  player.actInstead([...actions.map((one) => (one.do === 'disk' ? disk : one)), restart]);
 }
 
-/** Cuts the power at the cursor and plays the recovery. */
-export function crash(player: CrashPlayer, change: Partial<DiskChoice> = {}): void {
-  rerun(player, change);
-  cutAndRestart(player, restartAt(player.cursor, diskOf(player)));
+/** Tears a record in the latest power cut at which it was not synced, or else in a new one. */
+export function tear(player: CrashPlayer, id: number): void {
+  const isUnsyncedAt = (cursor: number) => {
+    const state = player.stateAt(cursor);
+    const record = recordsOf(state).find(({ write }) => write === id);
+    return state.store.files.power === 'on' && record?.condition === 'volatile';
+  };
+  const cursor = cutsOf(player).findLast(isUnsyncedAt);
+  if (cursor === undefined)
+    player.notify(`Record ${id + 1} was synced before any power cut, so it can’t be torn.`);
+  else player.actInstead([...actionsAt(player.run, cursor, CUT), { ...TORN, tears: id }]);
 }

@@ -3,36 +3,26 @@
 import { actionsAt, run, scriptOf } from '../../../kit/play/history.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import type { LsmAction, LsmEvent } from '../../../kit/worlds/lsm/world.ts';
+import type { Survival } from '../../../kit/worlds/store/world.ts';
 import { flushCrash } from './flush-scenario.ts';
-import { restartAt } from './outcome.ts';
-import { crashAnywhere, recoverySteps } from './scenario.ts';
-import { type CrashAction, type DiskChoice, HONEST_DISK } from './world.ts';
+import { CUT, crashAnywhere, recoverySteps, TORN } from './scenario.ts';
+import type { CrashAction } from './world.ts';
 
 const { entries } = run(crashAnywhere, scriptOf(crashAnywhere));
-
-/** The number of crash points in the script, including the one before the first event. */
-export const POSITIONS = entries.length + 1;
-export const WRITES = entries.filter(({ event }) => event.type === 'client.write').length;
 
 /** The number of crash points that the long tier tries. A unit test keeps it current. */
 export const CRASH_POINTS = '10,000';
 
-/** The cursor just after write 6 is acknowledged without a sync. */
-const SIXTH_WRITE = crashAnywhere.poster?.(entries) ?? 0;
-
-/** Returns a cue that cuts the power at `cursor` on the given disk, and plays the recovery. */
-export function crashWith(change: Partial<DiskChoice>, cursor = SIXTH_WRITE) {
-  const disk = { do: 'disk', ...HONEST_DISK, ...change } as const;
-  const actions = crashAnywhere.script.with(0, disk);
+/** Returns a cue that cuts the power at `cursor`, and plays the recovery. */
+export function crashWith(survive: Survival, { lies = false, cursor = Infinity } = {}) {
+  const actions = crashAnywhere.script.with(0, { do: 'disk', lies });
   const whole = run(crashAnywhere, { ...scriptOf(crashAnywhere), actions });
-  const given = actionsAt(whole, cursor, { do: 'cut' } as CrashAction);
-  return { of: crashAnywhere, given, play: restartAt(cursor, disk) };
+  return { of: crashAnywhere, given: actionsAt(whole, cursor, CUT), play: { ...TORN, survive } };
 }
 
 /** The cursor at which write 6 is in the log, but has not been acknowledged. */
-export const SIXTH_LOGGED = SIXTH_WRITE - 2;
+export const SIXTH_LOGGED = entries.findLastIndex(({ event }) => event.type === 'wal.append') + 1;
 
-export const RESTART: CrashAction = { do: 'restart', survive: 'torn' };
 export const NEXT_WRITE: CrashAction = { do: 'write', operations: [['flo', '60']], sync: 'full' };
 
 const restart = run(recoverySteps, scriptOf(recoverySteps));
@@ -41,7 +31,7 @@ const firstInsert = restart.entries
   .findIndex(({ event }) => event.type === 'memtable.insert');
 
 /** A recovery that loses power after it has replayed one write, and a second attempt. */
-export const INTERRUPTED_RECOVERY = [RESTART, { do: 'cut', after: firstInsert + 1 }, RESTART];
+export const INTERRUPTED_RECOVERY = [TORN, { do: 'cut', after: firstInsert + 1 }, TORN];
 
 const flush = run(flushCrash, scriptOf(flushCrash));
 const flushEvents = flush.entries.slice(flush.spans.at(-1)?.first).map(({ event }) => event);

@@ -5,8 +5,10 @@ import type { Caption } from '../../../kit/play/caption.ts';
 import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import { listText, plural } from '../../../kit/ui/format.ts';
+import { replayStep } from '../../../kit/worlds/store/replay.ts';
 import { operationsText } from './actions.ts';
+import { recordsOf } from './files.ts';
 import { type CrashState, livingWrites, promisedCount } from './projection.ts';
 import type { CrashAction, CrashEvent } from './world.ts';
 
@@ -14,85 +16,102 @@ type CrashPassage = Passage<CrashAction, CrashState, CrashEvent>;
 
 /** The events that have code to show when a power cut ends a write or a flush at them. */
 const HAS_CODE = /^(?:wal\.(?:append|sync)|memtable\.|store\.flush\.)/;
+const MOVE_MS = 2000;
 
-/** Narrates the figure that draws the writes. */
-export function narrateWrites(passage: CrashPassage): StepDrafts {
-  if (passage.action.do !== 'restart') return narrateOthers(passage);
-  const asked = livingWrites(passage.before).length;
-  const promised = promisedCount(passage.before);
-  const records = passage.all('wal.replay.record');
-  const begun = passage.find('store.open.begin');
-  return [
-    {
-      caption: sentence`The power fails. Of ${plural(asked, 'write')}, the store had acknowledged ${promised} as ${DURABLE}.`,
-      focus: 'before',
-      code: 'power.cut',
-    },
-    begun && {
-      caption: 'The store restarts with nothing in memory, so recovery reads the disk.',
-      at: records[0]?.index ?? begun,
-      code: begun,
-      motionMs: 0,
-      focus: 'after',
-    },
-    records.length > 0 && {
-      caption: 'Recovery restores the writes in order, until the log ends or breaks off.',
-      code: {
-        name: 'replay',
-        at: passage.find('wal.replay.end', ({ index }) => index > records.at(-1)!.index),
-      },
-      until: passage.all('memtable.insert').at(-1) ?? records.at(-1),
-      focus: 'after',
-    },
-    { caption: resultOf(passage), code: codeOfResult(passage), motionMs: 0, focus: 'after' },
-  ];
-}
-
-/** Narrates the figure that draws the files. */
-export function narrateFiles(passage: CrashPassage): StepDrafts {
+export function narrate(passage: CrashPassage): StepDrafts {
   if (passage.action.do !== 'restart') return newLogSteps(passage) ?? narrateOthers(passage);
-  const loaded = passage.find('manifest.load');
-  const records = passage.all('wal.replay.record');
-  const bad = passage.all('wal.replay.bad').at(-1);
-  const isLast = bad && records.every(({ index }) => index < bad.index);
-  const invalid = passage.after.store.logs
-    .flatMap((log) => log.records)
-    .find(({ log, offset }) => log === bad?.event.log && offset === bad.event.offset)?.write;
-  const place =
-    invalid === undefined ? 'an invalid record' : `write ${invalid + 1}, whose record is invalid`;
-  const ends = passage.all('wal.replay.end').map(({ event }) => event);
-  const isTorn = ends.at(-1)?.verdict === 'torn tail';
-  const closed = ends.find(({ verdict }) => verdict === 'ended by decree');
-  const opened = passage.find('store.open.end');
-  const isRetry = passage.slice(Math.max(passage.first - 1, 0)).before.store.phase === 'recovering';
-  const last = isRetry ? 'The retry reads the same files. ' : 'Recovery syncs the files. ';
+  const loaded = passage.find('manifest.load', ({ event }) => event.tables.length > 0);
+  const replay = replayStep(passage.all('memtable.insert'));
+  const ended = passage.all('wal.replay.end').findLast(({ event }) => event.records > 0);
   return [
+    cutStep(passage),
     loaded && {
-      caption: `Recovery reads the manifest, which ${manifestText(loaded.event)}.`,
+      name: 'Manifest',
+      caption: `The manifest lists ${tablesText(loaded.event.tables)}, and says to replay from log ${loaded.event.logNumber}.`,
       at: loaded,
+      motionMs: 0,
       focus: 'manifest',
     },
-    records.length > 0 && {
-      caption: `Recovery replays ${plural(records.length, 'valid record')} from the log into memory.`,
-      until: passage.all('memtable.insert').at(-1) ?? records.at(-1),
-      focus: ['log', 'memory'],
-    },
-    isLast && {
-      caption: `Replay stops at ${place}.${isTorn ? ' No later record shows that it was durable, so it is a torn tail.' : ''}`,
-      at: bad,
-      focus: invalid === undefined ? 'log' : `write-${invalid}`,
-    },
-    closed &&
-      opened && {
-        caption: `The torn tail is still in log ${closed.log}. Recovery has ignored it, because the next log’s header records where log ${closed.log} ended.`,
-        at: opened,
-        focus: 'header',
-      },
+    replay && { ...replay, code: ended ? { name: 'replay', at: ended } : 'interrupted' },
+    stopStep(passage),
     {
-      caption: [...(opened ? [last] : []), ...resultOf(passage)],
+      name: 'Open',
+      caption: resultOf(passage),
+      code: codeOfResult(passage),
+      motionMs: 0,
       focus: ['table', 'memory'],
     },
   ];
+}
+
+const recordsText = (records: readonly { write: number }[]): string =>
+  `record${records.length > 1 ? 's' : ''} ${listText(records.map(({ write }) => String(write + 1)))}`;
+
+/** Shows what becomes of the unsynced records, which the disk decides when the power returns. */
+function cutStep(passage: CrashPassage): StepDraft | undefined {
+  const restored = passage.find('power.restored');
+  if (!restored) return undefined;
+  const before = recordsOf(passage.before);
+  const unsynced = recordsOf(passage.stateAfter(restored)).filter(
+    (_, nth) => before[nth]?.condition === 'volatile',
+  );
+  const step = { name: 'Cut', code: 'power.cut', focus: 'memory' };
+  if (unsynced.length === 0)
+    return {
+      ...step,
+      caption: 'Memory is erased. The disk is unchanged.',
+      at: restored,
+      motionMs: 0,
+    };
+  const having = (condition: string) => unsynced.filter((one) => one.condition === condition);
+  const [torn, lost] = [having('corrupt'), having('lost')];
+  const [phrase, fate] = torn[0]
+    ? [`record ${torn[0].write + 1} tears`, `${recordsText(torn)} only in part`]
+    : lost[0]
+      ? ['unsynced data too', `nothing of ${recordsText(lost)}`]
+      : ['unsynced data survives', `all of ${recordsText(unsynced)}`];
+  return {
+    ...step,
+    phrase: `Memory is lost, and ${phrase}`,
+    caption: sentence`The power cut erases memory, and ${VOLATILE} data may or may not survive. This time, the disk has stored ${fate}.`,
+    until: restored,
+    legs: [restored],
+    motionMs: MOVE_MS,
+  };
+}
+
+/** Explains why a damaged record, and whatever follows it in its log, is not replayed. */
+function stopStep(passage: CrashPassage): StepDraft | undefined {
+  const records = recordsOf(passage.after);
+  const torn = records.findLast(({ condition }) => condition === 'corrupt');
+  const bad = passage.all('wal.replay.bad').at(-1);
+  const closed = passage.find('wal.replay.end', ({ event }) => event.verdict === 'ended by decree');
+  const opened = passage.find('store.open.end');
+  if (bad && torn) {
+    const behind = records.filter(({ write }) => write > torn.write);
+    const rest = behind[0]
+      ? ` It ignores ${recordsText(behind)} too, which would leave a gap.`
+      : '';
+    return {
+      name: 'Stop',
+      phrase: 'A bad checksum ends the replay',
+      caption: `Record ${torn.write + 1} fails its checksum, so the replay stops there.${rest}`,
+      until: bad,
+      legs: [bad],
+      motionMs: MOVE_MS,
+      code: bad,
+      focus: 'damaged',
+    };
+  }
+  return (
+    closed &&
+    opened && {
+      name: 'Header',
+      caption: `The torn tail is still in log ${closed.event.log}. Recovery has ignored it, because the next log’s header records where log ${closed.event.log} ended.`,
+      at: opened,
+      focus: 'header',
+    }
+  );
 }
 
 /** Narrates a write that starts a log after another one. */
@@ -105,18 +124,12 @@ function newLogSteps(passage: CrashPassage): StepDrafts | undefined {
   return [{ caption, code, focus: ['header', `write-${writes.length - 1}`] }];
 }
 
-function manifestText({ tables, logNumber }: CrashState['manifest']): string {
-  if (tables.length === 0) return 'lists no tables yet';
-  return `lists ${tablesText(tables)}, and says to replay from log ${logNumber}`;
-}
-
 /** Returns the end of recovery, or the check that rejected the files. */
 function codeOfResult(passage: CrashPassage): StepDraft['code'] {
   const opened = passage.find('store.open.end');
   const hasLost = livingWrites(passage.after).length < livingWrites(passage.before).length;
   if (!passage.find('client.refused'))
     return opened && hasLost ? { name: 'writesLost', at: opened } : (opened ?? 'interrupted');
-  if (opened) return 'badTable';
   const check = passage.find('manifest.load') ? 'missingTable' : 'badManifest';
   return passage.all('wal.replay.bad').at(-1) ?? check;
 }
@@ -128,10 +141,11 @@ function resultOf(passage: CrashPassage): Caption {
   if (!passage.find('store.open.end'))
     return ['Recovery has not finished, and has written nothing.'];
   const asked = livingWrites(before).length;
+  const interrupted = passage.slice(Math.max(passage.first - 1, 0)).before.store.phase;
   const promised = promisedCount(before);
   const survived = livingWrites(after).length;
   if (survived < promised) {
-    const why = before.disk.lies ? ', because the disk lied about its syncs' : '';
+    const why = before.isLying ? ', because the disk lied about its syncs' : '';
     return sentence`The guarantee is broken: recovery lost ${plural(promised - survived, 'write')} that had been acknowledged as ${DURABLE}${why}.`;
   }
   if (asked === 0) return ['The store opens empty, because the client had not written anything.'];
@@ -140,12 +154,17 @@ function resultOf(passage: CrashPassage): Caption {
     return [
       `The store opens with every write, even write ${last.id + 1}, which it had not acknowledged.`,
     ];
+  if (survived === asked && before.store.writes.some(({ fate }) => fate === 'lost'))
+    return [
+      `The store opens again with the same ${plural(asked, 'write')}. Recovery has changed no file.`,
+    ];
   if (survived === asked)
     return [`The store opens with every write: ${survived} of ${asked} reached the disk in time.`];
   const rest = last && asked - survived === 1 ? `write ${last.id + 1}` : 'the rest';
   if (survived === 0)
     return sentence`The store opens empty. It had not acknowledged any write as ${DURABLE}.`;
-  return sentence`The store opens with the first ${survived} of ${plural(asked, 'write')}, and no gap. It had not acknowledged ${rest} as ${DURABLE}.`;
+  const retry = interrupted === 'recovering' ? 'The retry reads the same files. ' : '';
+  return sentence`${retry}The store opens with the first ${survived} of ${plural(asked, 'write')}, and no gap. It had not acknowledged ${rest} as ${DURABLE}.`;
 }
 
 /** Narrates every action except a restart. */
@@ -155,15 +174,15 @@ function narrateOthers(passage: CrashPassage): StepDrafts {
   const write = acknowledged && after.store.writes.at(-1);
   if (write) {
     const name = sentence`write ${write.id + 1}, ${code(operationsText(write.operations))},`;
-    const synced = after.disk.lies ? 'as the disk falsely reports' : 'after a sync';
+    const synced = after.isLying ? 'as the disk falsely reports' : 'after a sync';
     const how = write.promised ? sentence`as ${DURABLE}, ${synced}` : 'without a sync';
     return [
       {
         caption: sentence`The store acknowledges ${name} ${how}.`,
         code: write.promised
-          ? { name: after.disk.lies ? 'falselySynced' : 'synced', at: acknowledged }
+          ? { name: after.isLying ? 'falselySynced' : 'synced', at: acknowledged }
           : acknowledged,
-        focus: ['before', 'log'],
+        focus: 'log',
       },
     ];
   }
@@ -174,15 +193,15 @@ function narrateOthers(passage: CrashPassage): StepDrafts {
       {
         caption: `Table ${table.event.table} is complete and synced: ${table.event.size} bytes. It isn’t in the manifest yet.`,
         at: table,
-        focus: ['after', 'table'],
+        focus: 'table',
       },
       edit && {
         caption: 'One manifest edit adds the table, so recovery no longer needs the old log.',
         code: edit,
-        focus: ['after', 'manifest'],
+        focus: 'manifest',
       },
     ];
-  const focus = ['before', 'memory'];
+  const focus = 'memory';
   if (passage.find('power.cut')) {
     const caption =
       passage.before.store.phase === 'recovering'

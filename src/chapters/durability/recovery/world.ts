@@ -1,94 +1,101 @@
-// The world of the recovery figures: a store, a client and a configurable disk.
+// The world of the recovery figures: a store, a client and a disk that can tear a chosen record.
 //
-//     disk     sets which unsynced bytes survive a power cut, and whether the disk lies
+//     disk     opens the store, on a disk that may lie about its syncs
 //     ...      the writes, flushes, power cuts and restarts of src/kit/worlds/store/world.ts
 //
-// After each restart the client scans the whole store, so the figures show the data that was
-// actually recovered rather than a model of it.
-//
-// The sizes are tiny: logs rotate after 256 bytes, and sync 'normal' syncs every 64 bytes. In a
-// real store both are measured in mebibytes.
+// The client pads each value with spaces, so that its record covers a sector that no other record
+// shares. The events omit that padding.
 
-import { FerrisError, text } from '../../../kit/engine.ts';
+import { type EventOf, text, utf8, walName } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
 import {
   applyStoreAction,
+  type ClientOperation,
   cutPower,
   openStore,
   prepareStoreWorld,
   type StoreAction,
   type StoreFigureEvent,
   type StoreWorld,
-  type Survival,
 } from '../../../kit/worlds/store/world.ts';
 
-/** The disk's treatment of unsynced bytes in a power cut. */
-export interface DiskChoice {
-  readonly keeps: Survival;
-  /** Selects the random outcome when `keeps` is 'chance'. */
-  readonly roll: number;
-  /** True if the disk acknowledges syncs without writing the data. */
-  readonly lies: boolean;
-}
+/** With `survive: 'torn'`, only the record of the write with ID `tears` is torn, or else the last. */
+export type Restart = Omit<Extract<StoreAction, { do: 'restart' }>, 'policy'> & {
+  readonly tears?: number;
+};
 
-export type CrashAction = StoreAction | ({ readonly do: 'disk' } & DiskChoice);
+export type CrashAction =
+  | Exclude<StoreAction, { do: 'restart' }>
+  | Restart
+  | { readonly do: 'disk'; readonly lies: boolean };
 
 export type CrashEvent =
-  | StoreFigureEvent
-  | ({ readonly type: 'client.disk' } & DiskChoice)
-  /** The result of a full scan after recovery. */
-  | { readonly type: 'client.map'; readonly entries: readonly MapEntry[] };
+  StoreFigureEvent | { readonly type: 'client.disk'; readonly lies: boolean };
 
-export type MapEntry = readonly [key: string, value: string];
-
-export const HONEST_DISK: DiskChoice = { keeps: 'chance', roll: 11, lies: false };
-
-const LOG_BYTES = 256;
-const SYNC_EVERY_BYTES = 64;
-const SIZES = {
-  logBytes: LOG_BYTES,
-  syncEveryBytes: SYNC_EVERY_BYTES,
-  memtableBytes: 2048,
-  blockBytes: 128,
-};
+export const VALUE_BYTES = 1024;
 
 export class CrashWorld {
   readonly #context: Context<CrashEvent>;
+  /** The position of each record, by the ID of its write. */
+  readonly #records: EventOf<'wal.append'>[] = [];
   #world: StoreWorld;
 
   constructor(context: Context<CrashEvent>) {
     this.#context = context;
-    this.#world = prepareStoreWorld(context, SIZES);
+    this.#world = this.#prepare(false);
   }
 
   apply(action: CrashAction): void {
-    if (action.do === 'disk') this.#startOn(action);
+    if (action.do === 'disk') {
+      this.#context.trace({ type: 'client.disk', lies: action.lies });
+      this.#world = this.#prepare(action.lies);
+      openStore(this.#world);
+    } else if (action.do === 'write') {
+      const operations = mapValues(action.operations, (value) => value.padEnd(VALUE_BYTES));
+      applyStoreAction(this.#world, { ...action, operations });
+    } else if (action.do === 'restart' && action.survive === 'torn') this.#tear(action);
     else applyStoreAction(this.#world, action);
-    if (action.do === 'restart') this.#scanAll();
   }
 
   cutPower(): void {
     cutPower(this.#world);
   }
 
-  #startOn({ keeps, roll, lies }: DiskChoice): void {
-    this.#context.trace({ type: 'client.disk', keeps, roll, lies });
-    this.#world = prepareStoreWorld(this.#context, { ...SIZES, syncLies: lies });
-    openStore(this.#world);
+  #prepare(syncLies: boolean): StoreWorld {
+    const trace = (event: StoreFigureEvent) => {
+      if (event.type === 'wal.append') this.#records[this.#world.writes - 1] = event;
+      this.#context.trace(withoutPadding(event));
+    };
+    return prepareStoreWorld({ seed: this.#context.seed, trace }, { syncLies });
   }
 
-  #scanAll(): void {
-    const { store } = this.#world;
-    if (store === undefined) return;
-    const entries: MapEntry[] = [];
-    try {
-      const scan = store.scan();
-      while (scan.next()) entries.push([text(scan.key), text(scan.value)]);
-    } catch (error) {
-      if (!(error instanceof FerrisError) || error.code === 'FERRIS_POWER_CUT') throw error;
-      this.#context.trace({ type: 'client.refused', code: error.code, message: error.message });
-      return;
-    }
-    this.#context.trace({ type: 'client.map', entries });
+  /** Tears the sector in the middle of a record, unless it is synced, and keeps every other. */
+  #tear(restart: Restart): void {
+    const record = this.#records[restart.tears ?? -1] ?? this.#records.at(-1);
+    const { log = 0, offset = 0, size = 0 } = record ?? {};
+    const middle = offset + size / 2;
+    const sector = (file: string, start: number, bytes: number) =>
+      file === walName(log) && start <= middle && middle < start + bytes ? 'torn' : 'kept';
+    applyStoreAction(this.#world, { ...restart, policy: { sector } });
+  }
+}
+
+function mapValues(
+  operations: readonly ClientOperation[],
+  change: (value: string) => string,
+): ClientOperation[] {
+  return operations.map(([key, value]) => [key, value === null ? null : change(value)]);
+}
+
+function withoutPadding(event: StoreFigureEvent): StoreFigureEvent {
+  switch (event.type) {
+    case 'client.write':
+      return { ...event, operations: mapValues(event.operations, (value) => value.trimEnd()) };
+    case 'client.read':
+      return { ...event, value: event.value?.trimEnd() ?? null };
+    case 'memtable.insert':
+      return { ...event, value: utf8(text(event.value).trimEnd()) };
+    default:
+      return event;
   }
 }

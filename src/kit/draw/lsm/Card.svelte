@@ -105,6 +105,19 @@ b {
   background: var(--ink);
 }
 
+/* Recovery has verified this record's checksum. */
+[data-checked]::after {
+  position: absolute;
+  inset: -0.65rem -3px auto auto;
+  width: 0.9rem;
+  height: 0.9rem;
+  background: var(--right);
+  border-radius: 50%;
+  font: 700 var(--text-min) / 0.9rem var(--font-ui);
+  color: var(--on-solid);
+  content: '✓' / 'valid';
+}
+
 [data-concept='volatile'] {
   border: 2px dashed var(--tone);
 }

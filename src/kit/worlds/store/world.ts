@@ -60,6 +60,8 @@ export type StoreAction =
       /** The seed for `chance`. Defaults to the world's seed. */
       readonly luck?: number;
       readonly recovery?: RecoveryMode;
+      /** Replaces `survive`. Only a world can set it, because a link cannot hold a function. */
+      readonly policy?: RestartOptions['policy'] & {};
     }
   | { readonly do: 'rot'; readonly file: string; readonly offset: number; readonly bit: number };
 
@@ -138,7 +140,9 @@ function perform(world: StoreWorld, action: StoreAction): void {
       break;
     case 'restart':
       cutPower(world);
-      world.disk = restartDisk(world.disk, action.survive, action.luck);
+      world.disk = action.policy
+        ? world.disk.restart({ policy: action.policy })
+        : restartDisk(world.disk, action.survive, action.luck);
       openStore(world, action.recovery);
       break;
     case 'rot':

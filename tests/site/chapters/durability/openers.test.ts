@@ -2,8 +2,6 @@
 
 import { beforeAll, expect, test, vi } from 'vitest';
 import { acknowledgedWrites } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
-import { crash, rerun } from '../../../../src/chapters/durability/recovery/commands.ts';
-import { crashAnywhere } from '../../../../src/chapters/durability/recovery/scenario.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { cutAndRestart } from '../../../../src/kit/play/crash.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
@@ -46,16 +44,4 @@ test('durability/acknowledged-writes: the sync mode explains why an acknowledged
       "Order 3 was acknowledged and then lost: with sync none, the store acknowledges a write without waiting for the disk.",
     ]
   `);
-});
-
-test('durability/recovery: a cut can be repeated on a lying disk, and undone', () => {
-  const player = new Player(crashAnywhere);
-  const { cursor, run } = player;
-  crash(player);
-  crash(player, { lies: true });
-  expect(sentences(player).at(-1)).toMatchInlineSnapshot(
-    `"The guarantee is broken: recovery lost 5 writes that had been acknowledged as durable, because the disk lied about its syncs."`,
-  );
-  rerun(player, { lies: false });
-  expect([player.cursor, player.run.hash]).toEqual([cursor, run.hash]);
 });

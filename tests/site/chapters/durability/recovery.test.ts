@@ -1,219 +1,188 @@
+// Tests the recovery figures against the store that a real restart opens.
+
 import { describe, expect, test } from 'vitest';
-import { logCells } from '../../../../src/chapters/durability/recovery/cells.ts';
-import {
-  type CrashRun,
-  crashAt,
-  stateAfter,
-  verdictOf,
-} from '../../../../src/chapters/durability/recovery/outcome.ts';
+import { crash, tear } from '../../../../src/chapters/durability/recovery/commands.ts';
+import { logsOf, recordsOf, tablesOf } from '../../../../src/chapters/durability/recovery/files.ts';
 import {
   type CrashState,
-  durableCount,
   livingWrites,
   promisedCount,
 } from '../../../../src/chapters/durability/recovery/projection.ts';
 import {
+  CUT,
   crashAnywhere,
   recoverySteps,
+  TORN,
 } from '../../../../src/chapters/durability/recovery/scenario.ts';
-import type {
-  CrashAction,
-  DiskChoice,
-} from '../../../../src/chapters/durability/recovery/world.ts';
+import type { CrashAction } from '../../../../src/chapters/durability/recovery/world.ts';
+import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { cutAndRestart } from '../../../../src/kit/play/crash.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { Player } from '../../../../src/kit/play/player.svelte.ts';
+import { useFrames, watch } from '../../kit/play/played.ts';
 
-/** Every so many events: a prime, so that in the long run all kinds have their turn. */
-const EVERY = 7;
+useFrames();
 
-/** A run and the state at every position of it. */
-function lived(actions: readonly CrashAction[] = crashAnywhere.script): {
-  whole: CrashRun;
-  states: readonly CrashState[];
-} {
-  const whole = run(crashAnywhere, { ...scriptOf(crashAnywhere), actions });
-  const states = [crashAnywhere.initial];
-  for (const entry of whole.entries)
-    states.push(crashAnywhere.project(states.at(-1) as CrashState, entry));
-  return { whole, states };
+const LOSE_ALL: CrashAction = { do: 'restart', survive: 'nothing' };
+const KEYS = ['ann', 'eve', 'joe', 'sam'];
+/** Puts in both sync modes, a delete and a flush. */
+const WORKLOAD: readonly CrashAction[] = [
+  ...crashAnywhere.script,
+  { do: 'write', operations: [['joe', null]], sync: 'full' },
+  { do: 'flush' },
+  { do: 'write', operations: [['eve', null]], sync: 'none' },
+];
+
+const runOf = (actions: readonly CrashAction[]) =>
+  run(crashAnywhere, { ...scriptOf(crashAnywhere), actions });
+
+/** Returns the state at each position of a run, with the actions that cut the power there. */
+function cutsOf(actions: readonly CrashAction[]) {
+  const whole = runOf(actions);
+  let state = crashAnywhere.initial;
+  return whole.entries.map((entry) => {
+    state = crashAnywhere.project(state, entry);
+    return { at: entry.index + 1, state, cut: actionsAt(whole, entry.index + 1, CUT) };
+  });
 }
 
-const { whole, states } = lived();
-const crash = (cursor: number, disk: Partial<DiskChoice> = {}) =>
-  crashAt(whole, cursor, states[cursor] as CrashState, {
-    keeps: 'chance',
-    roll: 1,
-    lies: false,
-    ...disk,
-  });
-const cursorAfter = (count: number, type: string) =>
-  (whole.entries.filter(({ event }) => event.type === type)[count - 1]?.index ?? -1) + 1;
+/** Returns the values that the store serves after these actions. */
+function valuesAfter(actions: readonly CrashAction[]) {
+  const gets = KEYS.map((key): CrashAction => ({ do: 'get', key }));
+  const { entries } = runOf([...actions, ...gets]);
+  return entries.flatMap(({ event }) => (event.type === 'client.read' ? [event.value] : []));
+}
 
-describe('crash anywhere', () => {
-  test('rewinds after further client actions', { tags: 'extended' }, () => {
-    for (const { action } of crashAnywhere.buttons(states.at(-1) as CrashState))
-      checkRewind(crashAnywhere, {
-        ...whole.history,
-        actions: [...whole.history.actions, action],
-      });
-  });
+type Write = { readonly key: string; readonly value: string | null };
+const valuesOf = (writes: readonly Write[]) =>
+  KEYS.map((key) => writes.findLast((write) => write.key === key)?.value ?? null);
 
-  test('recovery yields a prefix with every durable write, at every event and for every disk', {
-    tags: 'extended',
-  }, () => {
-    const disks: Partial<DiskChoice>[] = [
-      { keeps: 'nothing' },
-      { keeps: 'torn' },
-      { keeps: 'everything' },
-      ...Array.from({ length: 20 }, (_, roll) => ({ roll })),
-    ];
-    for (const disk of disks) {
-      for (let cursor = 0; cursor < states.length; cursor++) {
-        const outcome = crash(cursor, disk);
-        const where = `event ${cursor}, disk ${JSON.stringify(disk)}`;
-        expect(outcome.kept, where).toBe(true);
-        expect(outcome.survived, where).toBeLessThanOrEqual(outcome.asked);
-      }
+const prefixOf = (state: CrashState, count: number): Write[] =>
+  state.store.writes
+    .slice(0, count)
+    .flatMap(({ operations }) => operations.map(([key, value]) => ({ key, value })));
+
+describe('a power cut at any event of a put, a delete or a flush', () => {
+  test('leaves exactly what is drawn on the disk, if the unsynced data is lost', () => {
+    for (const { at, state, cut } of cutsOf(WORKLOAD)) {
+      const records = recordsOf(state).filter(({ condition }) => condition === 'durable');
+      const drawn = [...tablesOf(state), ...records].flatMap(({ rows }) => rows);
+      const sorted = drawn.toSorted((a, b) => a.sequence - b.sequence);
+      expect(valuesAfter([...cut, LOSE_ALL]), `event ${at}`).toEqual(valuesOf(sorted));
     }
   });
 
-  test('the worst-case disk keeps exactly what the figure shows as durable', () => {
-    for (const [cursor, state] of states.entries())
-      expect(crash(cursor, { keeps: 'nothing' }).survived, `event ${cursor}`).toBe(
-        durableCount(state),
-      );
+  test('leaves a prefix with every durable write, whatever survives', { tags: 'extended' }, () => {
+    const restarts: CrashAction[] = [
+      { do: 'restart', survive: 'everything' },
+      ...[3, 4, 5].map((tears) => ({ ...TORN, tears })),
+      ...[1, 2, 3, 4, 5].map((luck) => ({ do: 'restart', survive: 'chance', luck }) as const),
+    ];
+    for (const { at, state, cut } of cutsOf(WORKLOAD))
+      for (const restart of restarts) {
+        const after = resultOfRun(crashAnywhere, [...cut, restart]).state;
+        const { length } = livingWrites(after);
+        const where = `event ${at}, ${JSON.stringify(restart)}`;
+        expect(length, where).toBeGreaterThanOrEqual(promisedCount(state));
+        expect(valuesAfter([...cut, restart]), where).toEqual(valuesOf(prefixOf(state, length)));
+      }
   });
 
-  test('every write becomes durable before it is acknowledged as durable', () => {
-    for (const state of states)
-      expect(promisedCount(state)).toBeLessThanOrEqual(durableCount(state));
-    expect(durableCount(states.at(-1) as CrashState)).toBe(7);
+  test('is narrated and drawn on a lying disk too', { tags: 'extended' }, () => {
+    const player = new Player(crashAnywhere);
+    for (const { cut } of cutsOf(crashAnywhere.script.with(0, { do: 'disk', lies: true })))
+      for (const restart of [LOSE_ALL, { ...TORN, tears: 0 }, TORN]) {
+        player.actInstead([...cut, restart]);
+        for (const { caption, end } of player.stepsOf(cut.length)) {
+          expect(captionText(caption).length, captionText(caption)).toBeLessThanOrEqual(140);
+          logsOf(player.stateAt(end));
+        }
+      }
+  });
+});
+
+describe('the crash figure', () => {
+  const conditions = (state: CrashState) => recordsOf(state).map(({ condition }) => condition);
+
+  test('tears only the record that the reader selects, before or after the cut', () => {
+    const player = new Player(crashAnywhere);
+    for (const id of [3, 5, 4]) {
+      tear(player, id);
+      player.seek(player.length);
+      expect(conditions(player.state)).toEqual(Array(6).fill('durable').with(id, 'corrupt'));
+      expect(captionText(player.caption)).toContain(`first ${id} of 6 writes`);
+    }
+    tear(player, 1);
+    expect(captionText(player.caption)).toContain('Record 2 was synced');
   });
 
-  test('different random draws give different disk states', { tags: 'extended' }, () => {
-    const survivors = (roll: number) => states.map((_, at) => crash(at, { roll }).survived).join();
-    expect(new Set([1, 2, 3, 4].map(survivors)).size).toBe(4);
-  });
-
-  test('a torn record is drawn torn, and the records before it whole', () => {
-    const cursor = cursorAfter(6, 'store.write.acknowledge');
-    const outcome = crash(cursor, { keeps: 'torn' });
-    const after = stateAfter(states[cursor] as CrashState, outcome);
-    expect(logCells(after, after.store.logs[0]!).map(({ concept }) => concept)).toEqual([
-      ...Array(5).fill('durable'),
-      'corrupt',
-    ]);
-  });
-
-  test('the poster shows a write that was acknowledged as "written" and then lost', () => {
-    const cursor = crashAnywhere.poster?.(whole.entries) ?? 0;
-    const state = states[cursor] as CrashState;
-    const outcome = crashAt(whole, cursor, state);
-    expect(outcome).toMatchObject({ asked: 6, survived: 5, promised: 5 });
-    const { message } = verdictOf(outcome, state);
-    expect(typeof message === 'string' ? message : captionText(message)).toMatchInlineSnapshot(
-      `"The first 5 of 6 writes survived. That includes everything acknowledged as durable: writes 1 to 5."`,
+  test('lifts the valid records in order, and stops before an intact one', () => {
+    const player = new Player(crashAnywhere);
+    cutAndRestart(player, TORN);
+    expect(watch(player).captions.filter(Boolean)).toMatchInlineSnapshot(`
+      [
+        "Memory is lost, and record 5 tears",
+        "Each valid record is applied again",
+        "A bad checksum ends the replay",
+        "The store opens with the first 4 of 6 writes, and no gap. It had not acknowledged the rest as durable.",
+      ]
+    `);
+    expect(recordsOf(player.state).map(({ isReplayed }) => isReplayed)).toEqual(
+      [1, 1, 1, 1, 0, 0].map(Boolean),
     );
   });
 
-  test('a lying disk makes the store break its guarantees', () => {
-    const disk = { do: 'disk', keeps: 'nothing', roll: 1, lies: true } as const;
-    const lying = lived([disk, ...crashAnywhere.script.slice(1)]);
-    const last = lying.states.at(-1) as CrashState;
-    const outcome = crashAt(lying.whole, lying.whole.entries.length, last);
-    expect(promisedCount(last)).toBe(7);
-    expect(outcome).toMatchObject({ kept: false, survived: 0 });
-    expect(verdictOf(outcome, last).verdict).toBe('wrong');
+  test('repeats a cut on a lying disk, which breaks the guarantee', () => {
+    const player = new Player(crashAnywhere);
+    cutAndRestart(player, TORN);
+    player.seek(player.length);
+    crash(player, { do: 'restart', survive: 'nothing' }, true);
+    player.seek(player.length);
+    expect(captionText(player.caption)).toContain('recovery lost 3 writes');
+    crash(player, TORN, false);
+    player.seek(player.length);
+    expect(captionText(player.caption)).toContain('first 4 of 6 writes');
   });
 
-  test('nothing throws on a lying disk, wherever the power is cut', { tags: 'extended' }, () => {
-    for (let roll = 0; roll < 5; roll++) {
-      const disk = { do: 'disk', keeps: 'chance', roll, lies: true } as const;
-      const lying = lived([disk, ...crashAnywhere.script.slice(1)]);
-      for (const [cursor, state] of lying.states.entries()) {
-        const outcome = crashAt(lying.whole, cursor, state);
-        const after = stateAfter(state, outcome);
-        expect(outcome.survived ?? after.store.refusal).toBeDefined();
-        for (const log of after.store.logs) logCells(after, log);
-        verdictOf(outcome, state);
-      }
-    }
-  });
-
-  test('actions from a link are checked', () => {
+  test('checks the actions of a link', () => {
     const { parse } = crashAnywhere;
-    const disk = { do: 'disk', keeps: 'chance', roll: 1, lies: false };
-    expect(parse(disk)).toEqual(disk);
-    for (const bad of [{ keeps: 'all' }, { roll: -1 }, { roll: 1e9 }, { roll: '1' }, { lies: 1 }])
-      expect(parse({ ...disk, ...bad })).toBeUndefined();
-    expect(parse({ do: 'restart', survive: 'chance', luck: -1 })).toBeUndefined();
-    expect(parse({ do: 'format' })).toBeUndefined();
+    expect(parse(TORN)).toEqual(TORN);
+    expect(parse({ do: 'disk', lies: 1 })).toBeUndefined();
+    expect(parse({ ...TORN, tears: -1 })).toBeUndefined();
+    expect(parse({ ...TORN, policy: 'keep-all' }) ?? {}).not.toHaveProperty('policy');
   });
 });
 
 describe('recovery, step by step', () => {
-  const script = scriptOf(recoverySteps);
+  const { script } = recoverySteps;
 
-  test('rewinds after a power cut anywhere and a restart', { tags: 'extended' }, () => {
-    const whole = run(recoverySteps, script);
-    for (let cursor = 0; cursor <= whole.entries.length; cursor += EVERY) {
-      const actions: CrashAction[] = [
-        ...actionsAt(whole, cursor, { do: 'cut' } as CrashAction),
-        { do: 'restart', survive: 'torn' },
-      ];
-      checkRewind(recoverySteps, { ...script, actions });
-    }
-  });
-
-  test('reads two superblocks, a manifest, a table and a log with a torn tail', () => {
-    const { entries } = run(recoverySteps, script);
+  test('reads the manifest and a log, syncs the log, and writes nothing', () => {
+    const { entries } = runOf(script);
     const begin = entries.findLastIndex(({ event }) => event.type === 'power.restored') + 1;
-    const types = entries.slice(begin).map(({ event }) => event.type);
-    for (const type of [
-      'superblock.read',
-      'manifest.load',
-      'table.open',
-      'wal.replay.bad',
-    ] as const)
-      expect(types).toContain(type);
-    const synced = entries
-      .slice(begin)
-      .flatMap(({ event }) => (event.type === 'file.sync' ? [event.file] : []));
-    expect(synced.some((file) => file.endsWith('.wal'))).toBe(true);
-    expect(types.filter((type) => type === 'superblock.read')).toHaveLength(2);
-    expect(types).not.toContain('file.append');
-    expect(types).not.toContain('file.create');
-    expect(types).not.toContain('file.delete');
+    const events = entries.slice(begin).map(({ event }) => event);
+    const types = events.map(({ type }) => type);
+    expect(types).toEqual(expect.arrayContaining(['manifest.load', 'wal.replay.bad']));
+    expect(events.some((one) => one.type === 'file.sync' && one.file.endsWith('.wal'))).toBe(true);
+    expect(types.filter((type) => /^file\.(append|create|delete)$/.test(type))).toEqual([]);
   });
 
-  test('recovery interrupted at any event gives the same result when retried', {
+  test('gives the same result after a second cut at any of its events', {
     tags: 'extended',
   }, () => {
-    const { entries, spans } = run(recoverySteps, script);
-    const end = entries.length;
-    const last = entries.reduce(recoverySteps.project, recoverySteps.initial);
-    const recovery = spans.at(-1);
-    for (let cursor = (recovery?.first ?? 0) + 1; cursor < end; cursor++) {
-      const cut = { do: 'cut', after: cursor - (recovery?.first ?? 0) } as const;
-      const restart = { do: 'restart', survive: 'nothing' } as const;
-      const again = run(recoverySteps, { ...script, actions: [...script.actions, cut, restart] });
-      const state = again.entries.reduce(recoverySteps.project, recoverySteps.initial);
-      expect(again.entries.at(-1)?.event, `cut at ${cursor}`).toEqual(entries.at(-1)?.event);
-      expect(state.store.memtable).toEqual(last.store.memtable);
+    const { first } = runOf(script).spans.at(-1)!;
+    for (const { at, cut } of cutsOf(script).slice(first)) {
+      expect(valuesAfter([...cut, TORN]), `event ${at}`).toEqual(valuesAfter(script));
+      checkRewind(recoverySteps, { ...scriptOf(recoverySteps), actions: [...cut, TORN] });
     }
   });
 
   test('the next log records where the torn log ended', () => {
-    const more: CrashAction[] = [
-      { do: 'write', operations: [['flo', '60']], sync: 'full' },
-      { do: 'cut' },
-      { do: 'restart', survive: 'nothing' },
-    ];
-    const { entries } = run(recoverySteps, { ...script, actions: [...script.actions, ...more] });
-    const state = entries.reduce(recoverySteps.project, recoverySteps.initial);
+    const write: CrashAction = { do: 'write', operations: [['flo', '60']], sync: 'full' };
+    const { state } = resultOfRun(recoverySteps, [...script, write, CUT, LOSE_ALL]);
     expect(state.store.logs.map(({ verdict }) => verdict)).toEqual(['ended by decree', 'whole']);
-    expect(logCells(state, state.store.logs[1]!)[0]?.detail).toBe('log 3 ends after write 4');
+    expect(logsOf(state)[1]?.follows).toEqual({ log: 3, write: 3 });
     expect(livingWrites(state).at(-1)?.operations).toEqual([['flo', '60']]);
   });
 });

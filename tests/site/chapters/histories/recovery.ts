@@ -1,23 +1,15 @@
 // Power cuts throughout the crash figure's run, on each kind of disk.
 
-import {
-  crashWith,
-  POSITIONS,
-  SIXTH_LOGGED,
-} from '../../../../src/chapters/durability/recovery/facts.ts';
+import { crashWith, SIXTH_LOGGED } from '../../../../src/chapters/durability/recovery/facts.ts';
 
-const DISKS = [
-  {},
-  { keeps: 'nothing' },
-  { keeps: 'everything' },
-  { lies: true },
-  { lies: true, keeps: 'nothing' },
-] as const;
 const STRIDE = 9;
-const CURSORS = Array.from({ length: (POSITIONS - 1) / STRIDE }, (_, nth) => 1 + nth * STRIDE);
+const CURSORS = Array.from({ length: SIXTH_LOGGED / STRIDE }, (_, nth) => 1 + nth * STRIDE);
 
 export default () =>
-  DISKS.flatMap((disk) => [
-    crashWith(disk),
-    ...[SIXTH_LOGGED, ...CURSORS].map((cursor) => crashWith(disk, cursor)),
-  ]).map(({ given, play }) => [...given, play]);
+  (['torn', 'nothing', 'everything'] as const)
+    .flatMap((survive) =>
+      [false, true].flatMap((lies) =>
+        [Infinity, SIXTH_LOGGED, ...CURSORS].map((cursor) => crashWith(survive, { lies, cursor })),
+      ),
+    )
+    .map(({ given, play }) => [...given, play]);
