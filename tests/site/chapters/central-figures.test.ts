@@ -136,14 +136,14 @@ describe('tree/memtable', () => {
       const player = after(memtable, [...FULL, FLUSH, ...crash]);
       const { tables, memtable: active } = player.state;
       expect(tables.length > 0 || active.rows.length === FULL.length).toBe(true);
-      captions.add(`${tables.length} tables: ${lastCaptions(player)[0]}`);
+      captions.add(`${tables.length} tables: ${lastCaptions(player).at(-1)}`);
     }
     expect([...captions]).toMatchInlineSnapshot(`
       [
-        "0 tables: Recovery replays 6 writes from the log into memory. No acknowledged write is lost.",
-        "0 tables: The manifest never listed table 4, so recovery ignores it and replays 6 writes from the log into memory. No acknowledged write is lost.",
-        "1 tables: The manifest no longer lists log 2, so recovery ignores it and finds nothing to replay, because every acknowledged write is in a table.",
-        "1 tables: Recovery finds nothing to replay, because every acknowledged write is in a table.",
+        "0 tables: Recovery has replayed 6 writes. No acknowledged write is lost.",
+        "0 tables: The manifest never listed table 4, so recovery has ignored it. No acknowledged write is lost.",
+        "1 tables: The manifest says to replay from log 3, so recovery has ignored log 2. Every acknowledged write is in a table.",
+        "1 tables: Recovery finds nothing to replay. Every acknowledged write is in a table.",
       ]
     `);
   });

@@ -1,9 +1,11 @@
 <script lang="ts">
 // One or more logs of the memtable figure. The oldest records are only counted if they do not fit.
 import Log from '../../../kit/draw/Log.svelte';
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import { capitalize } from '../../../kit/ui/format.ts';
+import type { Row } from '../../../kit/worlds/store/tables.ts';
 import type { LogContents } from './projection.ts';
-import { keyText, logsText } from './words.ts';
+import { logsText } from './words.ts';
 
 interface Props {
   logs: readonly LogContents[];
@@ -11,26 +13,35 @@ interface Props {
   widthPx: number;
   /** The progress of the deletion, from 0 to 1. */
   deleted: number;
+  /** The sequence numbers of the records that recovery has replayed. */
+  replayed: readonly number[];
 }
-let { logs, part, widthPx, deleted }: Props = $props();
+let { logs, part, widthPx, deleted, replayed }: Props = $props();
 
 const NAME_PX = 50;
 const RECORD_PX = 38;
 
 const records = $derived(logs.flatMap((log) => log.records));
 const shown = $derived(deleted < 1 ? records.slice(-(widthPx - NAME_PX) / RECORD_PX) : []);
+const counted = $derived(records.slice(0, records.length - shown.length));
+const partOf = ({ sequence }: Row) => `record-${sequence}`;
 </script>
 
 <div class={{ deleted: deleted === 1 }}>
   <Log name={capitalize(logsText(logs))} {part}>
     <p class="ui-cells">
-      {#if shown.length < records.length}
-        <span class="ui-note">{deleted < 1 ? `+${records.length - shown.length}` : 'deleted'}</span>
-      {/if}
-      {#each shown as record, nth (nth)}
-        <span class="ui-cell" style:opacity={nth + 1 - deleted * shown.length}>
-          <b>{keyText(record)}</b><span>{record.value ?? 'deleted'}</span>
+      {#if counted.length > 0}
+        <span class="ui-note" data-part={counted.map(partOf).join(' ')}>
+          {deleted < 1 ? `+${counted.length}` : 'deleted'}
         </span>
+      {/if}
+      {#each shown as entry, nth (entry.sequence)}
+        <Card
+          {entry}
+          part={partOf(entry)}
+          data-checked={replayed.includes(entry.sequence) ? '' : undefined}
+          style="opacity: {nth + 1 - deleted * shown.length}"
+        />
       {/each}
     </p>
   </Log>
@@ -46,27 +57,14 @@ div > :global(.log) {
 
 .deleted > :global(.log) {
   background: none;
-  border: var(--stroke) dashed var(--c-lost);
+  border: var(--stroke) dotted var(--c-lost);
 }
 
 p {
+  --card-height: calc(var(--file) - 5px);
+  --card-width: 11.5cqw;
+  --card-text: var(--text-min);
   flex-wrap: nowrap;
   align-items: center;
-}
-
-/* The longest records shrink first. */
-.ui-cell {
-  flex: 1;
-  min-width: 0;
-  max-width: max-content;
-  padding-inline: clamp(1px, 5cqw - 14px, 3px);
-  line-height: 1.1;
-
-  @container (width >= 30rem) {
-    display: flex;
-    gap: 1ch;
-    align-items: center;
-    padding-inline: var(--space-1);
-  }
 }
 </style>

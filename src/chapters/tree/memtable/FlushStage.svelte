@@ -2,28 +2,42 @@
 // The drawing of the memtable figure. It places every part by layout.ts, and inside a step, between
 // its places before and after the step.
 import { easeCubicInOut, easeLinear, interpolateNumber, interpolateObject } from 'd3';
-import { hueOf } from '../../../kit/draw/lsm/layout.ts';
+import Card from '../../../kit/draw/lsm/Card.svelte';
+import Replay from '../../../kit/draw/lsm/Replay.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { ramp } from '../../../kit/draw/ramp.ts';
 import Table from '../../../kit/draw/Table.svelte';
+import { travel } from '../../../kit/draw/travel.svelte.ts';
+import Unsynced from '../../../kit/draw/Unsynced.svelte';
+import { tablesText } from '../../../kit/events/store.ts';
 import { capitalize } from '../../../kit/ui/format.ts';
 import type { Row } from '../../../kit/worlds/store/tables.ts';
 import FlushLog from './FlushLog.svelte';
-import { BAR, type Box, HEIGHT, layoutOf, logGroupsOf } from './layout.ts';
+import { BAR, type Box, FILE, HEIGHT, layoutOf, logGroupsOf } from './layout.ts';
 import { isHidden, type MemtableState } from './projection.ts';
 import { COPY_LEAD, EFFECT_AT, type Phase, type Scene } from './scene.ts';
 import { answerOf, linksOf, type Shelf, shelvesOf, tileId } from './shelves.ts';
-import { filesText, keyText, rowText } from './words.ts';
+import { keyText, rowText } from './words.ts';
 
-let { scene, hasLogs = true }: { scene: Scene; hasLogs?: boolean } = $props();
+interface Props {
+  scene: Scene;
+  /** Returns the progress of a leg of a write or of a replay. */
+  progress?: () => number | undefined;
+  hasLogs?: boolean;
+}
+let { scene, progress = () => undefined, hasLogs = true }: Props = $props();
 
 /** The part of a step in which the existing parts move to their new places. */
-const MOVES: Record<string, number[]> = { Copy: [0, COPY_LEAD], 'Delete log': [0.3, 0.55] };
+const MOVES: Record<string, number[]> = {
+  Copy: [0, COPY_LEAD],
+  Sync: [0.15, 0.85],
+  'Delete log': [0.3, 0.55],
+};
 
 /** All but the narrowest drawings scale one layout, so they match the build's, which has no width. */
 let measured = $state(0);
 const width = $derived(Math.min(1.1 * measured || Infinity, hasLogs ? 334 : 300));
-const { state: now, copied, passed = Infinity, motion } = $derived(scene);
+const { state: now, copied, passed = Infinity, motion, left, rising } = $derived(scene);
 const all = $derived(shelvesOf(now, copied));
 const shelves = $derived(all.filter(({ id }) => !now.isOff || id.startsWith('table')));
 const frozen = $derived(now.frozen && all[1]);
@@ -65,15 +79,27 @@ const turnOf = (row: Row) => easeCubicInOut(ramp(passed - placeOf(row), [0, 1]))
 const reached = $derived(Math.ceil(passed));
 const isReached = (row: Row) => placeOf(row) < reached;
 
-/** An entry travels to a table from the frozen memtable, and to the memtable from the log. */
+/** An entry travels to a table from the frozen memtable. */
 function travelOf(shelf: Shelf, row: Row): { box: Box; part: number } {
   const box = boxOf(tileId(shelf, row));
-  if (shelf === written && frozen && !isFolded(frozen))
-    return { box: mix(boxOf(tileId(frozen, row)), box, turnOf(row)), part: turnOf(row) };
-  if (shelf !== all[0] || !motion?.step.focus.includes(partOf(row))) return { box, part: 1 };
-  const [log, part] = [boxOf(`log ${now.logs.at(-1)?.number}`), during(phase, [0.2, 1])];
-  return { box: mix({ ...log, x: log.x + 50, width: box.width }, box, part), part };
+  if (shelf !== written || !frozen || isFolded(frozen)) return { box, part: 1 };
+  return { box: mix(boxOf(tileId(frozen, row)), box, turnOf(row)), part: turnOf(row) };
 }
+
+/** The entry of a write travels from the strip to the log, and from there to the memtable. */
+const trips = $derived.by(() => {
+  if (!left) return [];
+  if (now.unsynced) return { part: 'appended', from: 'memory' };
+  const record = `record-${left.unsynced?.sequence ?? now.lastSequence}`;
+  if (left.unsynced) return { part: record, from: 'appended' };
+  return { part: `entry-${now.lastSequence}`, from: record };
+});
+const hasRisen = (row: Row) => !rising || row.sequence < rising.sequence;
+const replayed = $derived(
+  (now.isReplayed ? now.memtable.rows : [])
+    .map(({ sequence }) => sequence)
+    .filter((sequence) => sequence <= (rising?.sequence ?? Infinity)),
+);
 
 const rowsOf = (shelf: Shelf) => shelf.rows.filter((row) => shelf !== written || isReached(row));
 const isFolded = (shelf: Shelf) => shelf.rows.some((row) => !boxes.has(tileId(shelf, row)));
@@ -95,19 +121,23 @@ function noteOf(shelf: Shelf): string {
 }
 
 const isSwitching = $derived(phase === 'Switch' && !now.tables[0]?.isInManifest);
-const listed = $derived([
-  ...now.tables.flatMap(({ number, isInManifest }) => (isInManifest ? `table ${number}` : [])),
-  ...now.logs.flatMap(({ number }) => (number < now.firstLog ? [] : `log ${number}`)),
-]);
+const listed = $derived(now.tables.flatMap((one) => (one.isInManifest ? one.number : [])));
+/** The manifest names only the oldest log to replay. Recovery finds the later ones itself. */
+const firstLog = $derived(now.logs.find(({ number }) => number >= now.firstLog));
+const targets = $derived(
+  [...listed.map((number) => `table ${number}`), `log ${firstLog?.number}`].filter((id) =>
+    boxes.has(id),
+  ),
+);
 /** The manifest appears when the first flush edits it. */
-const hasManifest = $derived(hasLogs && (isSwitching || listed[0]?.startsWith('table')));
+const hasManifest = $derived(hasLogs && (isSwitching || listed.length > 0));
 const opacity = $derived(now.tables[1] ? 1 : during('Switch', [0, 0.2]));
 
 const middleOf = (id: string) =>
   boxOf(id).y + (id.startsWith('table') ? BAR : boxOf(id).height) / 2;
 const swings = (id: string) => isSwitching && id === `log ${logs[0]?.[0]?.number}`;
 
-/** Returns the manifest's arrow to a live file. The switch moves the old log's to the table. */
+/** Returns the manifest's arrow to a file. The switch moves the old log's to the table. */
 function arrowTo(id: string): string {
   const [source, target, y] = [boxOf('manifest'), boxOf(id), middleOf('manifest')];
   const head = `H${target.x - 1} m-5,-4 l5,4 l-5,4`;
@@ -124,8 +154,8 @@ function linkOf(tombstone: Box, value: Box): string {
 
 const open = $derived(shelves.filter((shelf) => !isFolded(shelf)));
 /** During a get, a link would look like the get's path. */
-const hasLinks = $derived(hasLogs && !now.lookup && phase !== 'Delete');
-const links = $derived(hasLinks ? linksOf(open.filter((shelf) => shelf !== written)) : []);
+const hasLinks = $derived(hasLogs && !now.lookup && !left && !rising && !written);
+const links = $derived(hasLinks ? linksOf(open) : []);
 
 const styleOf = (box: Box) =>
   `left: ${(100 * box.x) / width}%; width: ${(100 * box.width) / width}%; ` +
@@ -139,9 +169,20 @@ const describe = (shelf: Shelf) =>
   role="img"
   aria-label={shelves.map(describe).join(' ')}
   style:--bar="{(100 * BAR) / HEIGHT}cqh"
+  style:--file="{(100 * FILE) / HEIGHT}cqh"
+  {@attach travel(progress, trips)}
   bind:clientWidth={measured}
 >
   <div style={styleOf(boxOf('memory'))}><Medium kind="memory" isOff={now.isOff} /></div>
+  {#if hasLogs}
+    <div style={styleOf(boxOf('unsynced'))}>
+      <Unsynced>
+        <div class="appended" data-part="appended">
+          {#if now.unsynced}<Card entry={{ ...now.unsynced, record: 'volatile' }} isRow />{/if}
+        </div>
+      </Unsynced>
+    </div>
+  {/if}
   <div style={styleOf(boxOf('disk'))}><Medium kind="disk" /></div>
   {#if boxes.has('no table')}
     <p class="ui-center ui-note" style={styleOf(boxOf('no table'))}>No tables yet.</p>
@@ -156,15 +197,10 @@ const describe = (shelf: Shelf) =>
       class={{ frozen: shelf === frozen }}
       style={styleOf(boxOf(id))}
       style:opacity={opacityOf(id)}
+      style:z-index={phase === 'Sync' && shelf === written ? 1 : undefined}
     >
       <Table name={capitalize(id)} note={noteOf(shelf)} {concept} {part} {...body} />
     </div>
-    {#if phase === 'Sync' && shelf === written && concept === 'volatile'}
-      {const left = $derived(1 - during(phase, [0, EFFECT_AT['Sync']!], easeLinear))}
-      <div style="{styleOf(boxOf(id))}; z-index: 1" style:clip-path="inset(0 {100 * left}% 0 0)">
-        <Table name={capitalize(id)} note={noteOf(shelf)} {...body} />
-      </div>
-    {/if}
   {/each}
   {#each logs as group, nth (group[0]?.number)}
     {const id = $derived(`log ${group[0]?.number}`)}
@@ -173,12 +209,13 @@ const describe = (shelf: Shelf) =>
         logs={group}
         part={nth < logs.length - 1 ? 'old-log' : 'log'}
         widthPx={boxOf(id).width}
+        {replayed}
         deleted={now.logs.includes(group[0]!) ? 0 : during('Delete log', [0.5, 0.95], easeLinear)}
       />
     </div>
   {/each}
   <svg class="ui-overlay" viewBox="0 0 {width} {HEIGHT}" preserveAspectRatio="none">
-    {#each hasManifest ? listed.filter((id) => boxes.has(id)) : [] as id (id)}
+    {#each hasManifest ? targets : [] as id (id)}
       <path data-concept="durable" d={arrowTo(id)} stroke-width={swings(id) ? 4 : 2} {opacity} />
     {/each}
     {#each links as link (link.to)}
@@ -187,53 +224,51 @@ const describe = (shelf: Shelf) =>
   </svg>
   {#if hasManifest}
     <div style={styleOf(boxOf('manifest'))} style:opacity>
-      <p class="manifest shape ui-center" data-concept="durable" data-part="manifest">
-        <span><b>Manifest</b>, the list of live files</span>{filesText(listed)}
+      <p class="manifest manifest-sheet ui-center" data-part="manifest">
+        <span class="ui-ellipsis"><b>Manifest</b> lists {tablesText(listed)}</span>
+        replay from log {now.firstLog || firstLog?.number}
       </p>
     </div>
   {/if}
   {#each open as shelf (shelf.id)}
     {#each rowsOf(shelf) as row (row.sequence)}
       {const { box, part } = $derived(travelOf(shelf, row))}
-      <span
-        class={[
-          'card entry-card',
-          {
-            tombstone: row.value === null,
-            low: box.height < 29,
-            flying: part < 1,
-            skipped: shelf === frozen && skipped.includes(row),
-          },
-        ]}
-        data-part={partOf(row)}
+      {const isSkipped = $derived(shelf === frozen && skipped.includes(row))}
+      {const isUnsynced = $derived(shelf === written && shelf.concept === 'volatile')}
+      {const isShown = $derived(part > 0 && (shelf !== all[0] || hasRisen(row)))}
+      <Card
+        entry={{
+          ...row,
+          key: keyText(row),
+          record: isSkipped ? 'lost' : isUnsynced ? 'volatile' : undefined,
+        }}
+        class={['card', { flying: part < 1 }]}
+        part={partOf(row)}
+        isRow={box.height < 27}
+        isHidden={!rising && isHidden(now, row)}
         data-action={hasLogs && !now.isOff
           ? JSON.stringify({ do: 'get', key: row.key })
           : undefined}
-        data-concept={shelf.concept}
-        data-hidden={isHidden(now, row) ? '' : undefined}
-        style={styleOf(box)}
-        style:--hue={hueOf(row.key)}
-        style:opacity={part > 0 ? opacityOf(shelf.id) : 0}
-      >
-        <b>{keyText(row)}</b>
-        <span class={{ value: row.value !== null }}>{row.value ?? 'deleted'}</span>
-      </span>
+        style="{styleOf(box)}; opacity: {isShown ? opacityOf(shelf.id) : 0}"
+      />
     {/each}
   {/each}
+  {#if rising}<Replay {progress} passed={rising.sequence - 1} entry={rising} />{/if}
 </div>
 
 <style>
 .shelves {
+  --card-text: clamp(var(--text-min), 2.6cqw, var(--text-ui));
   container-type: size;
   line-height: 1.15;
   position: relative;
   height: min(21.25rem + var(--stage-spare) / 2, var(--stage-room, 100rem) - 1.125rem);
 
-  & > * {
+  & > :global(:is(*, .card.card)) {
     position: absolute;
   }
 
-  & :global(:is(.medium, .table, .manifest)) {
+  & :global(:is(.medium, .table, .manifest, .unsynced)) {
     height: 100%;
   }
 
@@ -252,13 +287,18 @@ const describe = (shelf: Shelf) =>
     background: inherit;
   }
 
+  & :global(.unsynced) {
+    align-content: start;
+    padding-block: 0;
+  }
+
   & :global(.keys) {
     height: calc(100% - var(--bar));
     padding: 0;
   }
 }
 
-.shelves :global(:is(.table > p > span, .ui-cell > *, .card > b)) {
+.shelves :global(.table > p > span) {
   white-space: nowrap;
   max-width: 100%;
   overflow: hidden;
@@ -276,52 +316,24 @@ path {
 }
 
 .manifest {
-  border-radius: var(--radius);
+  padding-inline: 2px 12px;
   font-size: var(--text-min);
+  line-height: 1.05;
   text-align: center;
 }
 
-.card {
-  display: flex;
-  gap: 0 0.3em;
-  align-items: center;
-  justify-content: center;
-  font-size: var(--text-ui);
+.appended {
+  --card-height: var(--bar);
+  --card-text: var(--text-min);
+  --card-width: 8em;
+  position: relative;
+  width: max-content;
+  min-width: 6rem;
+  height: var(--bar);
 }
 
-.value::before {
-  content: '=\a0';
-}
-
-.card[data-hidden] {
-  --fill: var(--band);
-  --edge: var(--line-strong);
-  text-decoration: line-through;
-}
-
-.flying {
+.shelves :global(.flying) {
   z-index: 2;
   box-shadow: 0 3px 6px rgb(0 0 0 / 30%);
-}
-
-.skipped {
-  background: none;
-  border: 1px dashed var(--ink-soft);
-  color: var(--ink-soft);
-}
-
-@container (width < 30rem) {
-  .card:not(.low) {
-    flex-direction: column;
-    font-size: var(--text-label);
-  }
-
-  .low {
-    font-size: var(--text-min);
-  }
-
-  .low .value::before {
-    content: none;
-  }
 }
 </style>

@@ -92,7 +92,18 @@ function act(action: MemtableAction): void {
   const limit = limitOf(now, action);
   if (limit) player.notify(fullCaption(limit));
   else if ('key' in action && key === '') player.notify('Type a key first.');
-  else player.act(action);
+  else if (isFlushing() && 'key' in action) {
+    player.act(action);
+    player.notify(
+      `The figure has finished the flush before your ${action.do}. A store would not wait, because it flushes in the background.`,
+    );
+  } else player.act(action);
+}
+
+function isFlushing(): boolean {
+  const span = player.run.spans[player.currentStep?.action ?? -1];
+  const action = player.run.history.actions[player.currentStep?.action ?? -1];
+  return action?.do === 'flush' && scene.cursor < span!.end;
 }
 </script>
 
@@ -105,7 +116,7 @@ function act(action: MemtableAction): void {
 >
   {#snippet stage()}
     <div class="stage">
-      <FlushStage {scene} />
+      <FlushStage {scene} progress={() => player.leg?.progress} />
       <p class="recovery ui-small">
         <!-- Until a flush or a power cut, the data is plainly in the only file. -->
         {#if drawn.isOff || drawn.logs.length + drawn.tables.length > 1}

@@ -3,6 +3,7 @@
 //
 //     memory   memtable 2                         an empty memtable is only a title bar
 //              memtable 1   [crab 5] [crab 2] [eel 4]
+//     not synced            table 6  [crab 5]     a table that is being written
 //     disk     table 4      [crab 5] [eel 4]
 //              manifest     log 3                 the newest log, if there is an older one
 //              log 2
@@ -20,13 +21,15 @@ export const HEIGHT = 320;
 export const BAR = 19;
 /** The room on the left for the manifest's arrows. */
 const INDENT = 17;
-const HEADING = 24;
-const GAP = 4;
+const HEADING = 22;
+/** The height of the strip for unsynced data, unless it holds a table. */
+const STRIP = 22;
+const GAP = 3;
 const PADDING = 5;
 const TILE_GAP = 3;
 const TILE_MIN = 18;
 const TILE_MAX = 48;
-const FILE = 32;
+export const FILE = 31;
 const MANIFEST_WIDTH = 160;
 /** A line has room for this many tiles of the usual width. */
 const LINE_TILES = 6;
@@ -55,27 +58,35 @@ export function layoutOf(
     return linesOf(shelf?.rows ?? [], width - PADDING, isReserved ? [[]] : []);
   });
   const filesHeight = hasLogs ? 2 * (FILE + GAP) + GAP : 0;
-  const room = HEIGHT - 2 * (HEADING + GAP) - 6 - filesHeight - slots.length * (BAR + GAP);
+  const frames = 2 * (HEADING + GAP) + (hasLogs ? STRIP + GAP : GAP);
+  const room = HEIGHT - frames - filesHeight - slots.length * (BAR + GAP);
   const fitted = () => (room - PADDING * lines.filter(([one]) => one).length) / lines.flat().length;
   for (const index of [...lines.keys()].reverse())
     if (fitted() < TILE_MIN + TILE_GAP) lines[index] = [];
   const pitch = Math.min(fitted(), TILE_MAX + TILE_GAP);
 
   const boxes = new Map<string, Box>();
+  const firstOnDisk = inMemory.length + (tables[0]?.concept === 'volatile' ? 1 : 0);
+  /** Ends the strip at `y`, and returns the position of the disk's contents. */
+  const placeDisk = (y: number) => {
+    const top = boxes.get('memory')!.height + GAP;
+    if (hasLogs) boxes.set('unsynced', { x: 0, y: top, width: totalWidth, height: y - top });
+    boxes.set('disk', { x: 0, y, width: totalWidth, height: HEIGHT - y });
+    return y + HEADING;
+  };
   let y = HEADING;
   for (const [index, shelf] of slots.entries()) {
     if (index === inMemory.length) {
-      boxes.set('memory', { x: 0, y: 0, width: totalWidth, height: y + GAP });
-      y += GAP + 6;
-      boxes.set('disk', { x: 0, y, width: totalWidth, height: HEIGHT - y });
-      y += HEADING;
+      boxes.set('memory', { x: 0, y: 0, width: totalWidth, height: y });
+      y += hasLogs ? GAP + STRIP : GAP;
     }
+    if (index === firstOnDisk) y = placeDisk(y);
     const own = lines[index] ?? [];
     const height = BAR + (own[0] ? own.length * pitch + PADDING : 0);
     if (shelf || index === inMemory.length)
       boxes.set(shelf?.id ?? 'no table', { x, y, width, height });
     for (const [nth, line] of own.entries()) {
-      const box = { x: x + GAP, y: y + BAR + 3.5 + nth * pitch, height: pitch - TILE_GAP };
+      const box = { x: x + 4, y: y + BAR + 3.5 + nth * pitch, height: pitch - TILE_GAP };
       for (const [column, share] of stretched(line.map(widthOf), width - PADDING).entries()) {
         boxes.set(tileId(shelf as Shelf, line[column] as Row), { ...box, width: share - TILE_GAP });
         box.x += share;
@@ -83,10 +94,11 @@ export function layoutOf(
     }
     y += height + GAP;
   }
+  if (firstOnDisk === slots.length) placeDisk(y);
   if (!hasLogs) return boxes;
 
-  const bottom = { x, y: HEIGHT - FILE - 7, width, height: FILE };
-  const manifest = { ...bottom, x: x + 6, y: bottom.y - FILE - GAP - 1, width: MANIFEST_WIDTH };
+  const bottom = { x, y: HEIGHT - FILE - 5, width, height: FILE };
+  const manifest = { ...bottom, x: x + 6, y: bottom.y - FILE - GAP, width: MANIFEST_WIDTH };
   // Without a manifest on display, a log that has records takes the whole row.
   const isAlone = state.tables.length === 0 && state.logs.at(-1)?.records[0];
   const indent = isAlone ? 0 : MANIFEST_WIDTH + 22;

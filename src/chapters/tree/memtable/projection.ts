@@ -14,7 +14,7 @@ export type Write = Pick<Row, 'key' | 'value'>;
 
 export interface LogContents {
   readonly number: number;
-  readonly records: readonly Write[];
+  readonly records: readonly Row[];
 }
 
 export interface MemtableContents {
@@ -50,9 +50,11 @@ export interface MemtableState {
   readonly memtable: MemtableContents;
   readonly frozen: MemtableContents | undefined;
   readonly logs: readonly LogContents[];
+  /** The record that has been appended to the newest log, until a sync stores it. */
+  readonly unsynced: Row | undefined;
   /** The logs that a flush has deleted since the last write. */
   readonly deletedLogs: readonly LogContents[];
-  /** The number of the oldest log that the manifest keeps. */
+  /** The number of the oldest log that the manifest says to replay. */
   readonly firstLog: number;
   /** Newest first. */
   readonly tables: readonly TableContents[];
@@ -60,6 +62,9 @@ export interface MemtableState {
   readonly flushingTo: number | undefined;
   readonly lookup: Lookup | undefined;
   readonly writes: readonly Write[];
+  readonly lastSequence: number;
+  /** Set from a restart until the next write or freeze, while the memtable holds only replayed entries. */
+  readonly isReplayed: boolean;
 }
 
 export const NO_STORE: MemtableState = {
@@ -67,12 +72,15 @@ export const NO_STORE: MemtableState = {
   memtable: { number: 1, rows: [] },
   frozen: undefined,
   logs: [],
+  unsynced: undefined,
   deletedLogs: [],
   firstLog: 0,
   tables: [],
   flushingTo: undefined,
   lookup: undefined,
   writes: [],
+  lastSequence: 0,
+  isReplayed: false,
 };
 
 export function project(
@@ -92,7 +100,7 @@ function projectClient(state: MemtableState, event: MemtableFigureEvent): Memtab
     case 'client.delete-range': {
       const [key, value] = 'operations' in event ? event.operations[0]! : ['range', null];
       const writes = [...state.writes, { key, value }];
-      return { ...state, writes, deletedLogs: [], lookup: undefined };
+      return { ...state, writes, deletedLogs: [], lookup: undefined, isReplayed: false };
     }
     case 'client.get':
       return { ...state, lookup: { key: event.key, asked: [], value: undefined } };
@@ -114,7 +122,9 @@ function projectMemory(state: MemtableState, event: MemtableFigureEvent): Memtab
     case 'wal.create':
       return { ...state, logs: [...logs, { number: event.log, records: [] }], deletedLogs: [] };
     case 'wal.append':
-      return changeLog(state, event.log, (records) => [...records, ...writes.slice(-1)]);
+      return { ...state, unsynced: { ...writes.at(-1)!, sequence: state.lastSequence + 1 } };
+    case 'wal.sync':
+      return stored(state);
     case 'memtable.insert': {
       const value = event.kind === 'delete' ? null : text(event.value);
       return inserted(state, { key: text(event.key), sequence: event.sequence, value });
@@ -125,7 +135,7 @@ function projectMemory(state: MemtableState, event: MemtableFigureEvent): Memtab
     }
     case 'memtable.freeze': {
       const next = { number: memtable.number + 1, rows: [] };
-      return { ...state, frozen: memtable, memtable: next, lookup: undefined };
+      return { ...state, frozen: memtable, memtable: next, lookup: undefined, isReplayed: false };
     }
     case 'lookup.ask': {
       if (!lookup) return state;
@@ -148,7 +158,7 @@ function projectFlush(state: MemtableState, event: MemtableFigureEvent): Memtabl
     }
     case 'manifest.edit':
       return listed(
-        { ...state, firstLog: state.logs.at(-1)?.number ?? 0 },
+        { ...state, firstLog: event.logNumber },
         ({ number, isInManifest }) => isInManifest || event.added.includes(number),
       );
     case 'store.flush.end':
@@ -164,20 +174,23 @@ function projectFlush(state: MemtableState, event: MemtableFigureEvent): Memtabl
 }
 
 function projectRecovery(state: MemtableState, event: MemtableFigureEvent): MemtableState {
-  const { tables, logs, firstLog, writes } = state;
+  const { tables, logs, unsynced, firstLog, writes } = state;
   switch (event.type) {
     case 'power.cut':
-      return { ...NO_STORE, tables, logs, firstLog, writes };
+      return { ...NO_STORE, tables, logs, unsynced, firstLog, writes };
     case 'power.file':
-      return event.outcome === 'vanished' ? withoutFile(state, event.file) : state;
+      if (event.outcome === 'vanished') return withoutFile(state, event.file);
+      return event.file.endsWith('.wal') && isKept(event.sectors) ? stored(state) : state;
     case 'store.open.begin':
-      return { ...NO_STORE, tables, logs, firstLog, writes, isOff: false };
+      return { ...state, isOff: false, isReplayed: true, unsynced: undefined };
     case 'manifest.load':
       return listed(state, ({ number }) => event.tables.includes(number));
-    case 'wal.replay.end':
-      return changeLog(state, event.log, (records) => records.slice(0, event.records));
     case 'store.open.end':
-      return { ...state, tables: tables.filter(({ isInManifest }) => isInManifest) };
+      return {
+        ...state,
+        tables: tables.filter(({ isInManifest }) => isInManifest),
+        lastSequence: event.lastSequence,
+      };
     default:
       return state;
   }
@@ -194,18 +207,20 @@ function listed(state: MemtableState, isListed: (table: TableContents) => boolea
 function inserted(state: MemtableState, row: Row): MemtableState {
   const { memtable } = state;
   const rows = [...memtable.rows, row].sort(byKey);
-  return { ...state, memtable: { ...memtable, rows } };
+  return { ...state, memtable: { ...memtable, rows }, lastSequence: row.sequence };
 }
 
-function changeLog(
-  state: MemtableState,
-  number: number,
-  change: (records: readonly Write[]) => readonly Write[],
-): MemtableState {
-  const logs = state.logs.map((log) =>
-    log.number === number ? { number, records: change(log.records) } : log,
-  );
-  return { ...state, logs };
+/** Moves the unsynced record, if there is one, into the newest log. */
+function stored(state: MemtableState): MemtableState {
+  const { logs, unsynced } = state;
+  const log = logs.at(-1);
+  if (!log || !unsynced) return state;
+  const records = [...log.records, unsynced];
+  return { ...state, logs: logs.with(-1, { ...log, records }), unsynced: undefined };
+}
+
+function isKept(sectors: EventOf<'power.file'>['sectors']): boolean {
+  return sectors.length > 0 && sectors.every(({ fate }) => fate === 'kept');
 }
 
 /** Removes a log or a table. Both take their numbers from one counter. */

@@ -1,15 +1,16 @@
 // The moment that the memtable figure draws: a state and, inside a step, the progress of its motion.
 
 import type { Between, RunPlayer } from '../../../kit/play/run-player.svelte.ts';
+import { risingAt } from '../../../kit/worlds/store/replay.ts';
 import type { Row } from '../../../kit/worlds/store/tables.ts';
 import type { MemtableState } from './projection.ts';
 import type { MemtableAction, MemtableFigureEvent, MemtableWorld } from './world.ts';
 
-/** The names of the steps that move. */
-export type Phase = 'Put' | 'Delete' | 'Freeze' | 'Copy' | 'Sync' | 'Switch' | 'Delete log';
+/** The names of the steps that move between two layouts. */
+export type Phase = 'Freeze' | 'Copy' | 'Sync' | 'Switch' | 'Delete log';
 
 /** The progress at which a step takes effect. Until then, the state before it is drawn. */
-export const EFFECT_AT: Record<string, number> = { Sync: 0.9, Switch: 0.8, 'Delete log': 0.4 };
+export const EFFECT_AT: Record<string, number> = { Sync: 0.5, Switch: 0.8, 'Delete log': 0.4 };
 /** The share of the Copy step in which the table appears, before any entry moves. */
 export const COPY_LEAD = 0.08;
 
@@ -22,6 +23,10 @@ export interface Scene {
   /** The number of frozen entries that the copy has passed, with a fraction for the one in flight. */
   readonly passed?: number | undefined;
   readonly motion?: Between<MemtableState> | undefined;
+  /** The state before a leg of a write, whose entry travels from there. */
+  readonly left?: MemtableState | undefined;
+  /** The entry that a replay is lifting from the log. */
+  readonly rising?: Row | undefined;
 }
 
 export function sceneOf(
@@ -29,10 +34,16 @@ export function sceneOf(
 ): Scene {
   const motion = player.between;
   const { step = player.step, after = player.state, progress = 1 } = motion ?? {};
+  if (motion?.step.legs) {
+    const { state, cursor } = player;
+    const rising = risingAt(player);
+    // During a replay, every entry already has its place, so that none has to make room.
+    return rising ? { state: after, cursor, rising } : { state, cursor, left: player.leg?.before };
+  }
   // A table's entries are reported just after it is finished, and a power cut must not come between.
   const isUnread = player.entries[player.cursor]?.event.type === 'client.contents';
   const shown = player.cursor + (isUnread ? 1 : 0);
-  if (!step?.isContinuous)
+  if (!step?.isContinuous || step.legs)
     return { state: isUnread ? player.stateAt(shown) : after, cursor: shown };
   const steps = player.stepsOf(step.action);
   const isPending = progress < (EFFECT_AT[step.name ?? ''] ?? 0);

@@ -7,6 +7,7 @@ import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts'
 import { capitalize, listText, plural } from '../../../kit/ui/format.ts';
 import { visible, word } from '../../../kit/worlds/lsm/words.ts';
 import { CLIENT_EVENTS } from '../../../kit/worlds/store/client-events.ts';
+import { replayStep } from '../../../kit/worlds/store/replay.ts';
 import type { Row } from '../../../kit/worlds/store/tables.ts';
 import type { ClientEvent } from '../../../kit/worlds/store/world.ts';
 import { isHidden, type MemtableState } from './projection.ts';
@@ -34,7 +35,7 @@ export const events: Descriptions<ClientEvent | OwnEvent> = {
 
 /** A get has a step for each of its first misses. */
 const MISSES_MAX = 4;
-const PUT_MS = 900;
+const WRITE_MS = 1500;
 
 /** Returns the members of a step whose motion the drawing follows. */
 const moving = (name: Phase, motionMs: number) => ({ name, motionMs, isContinuous: true });
@@ -89,32 +90,43 @@ function stepsOf(passage: MemtablePassage): StepDrafts {
   }
 }
 
-function cutText({ frozen, logs, firstLog }: MemtableState): string {
-  const when = frozen
-    ? 'before the flush is complete, and erases both memtables'
-    : 'and erases the memory';
+function cutText({ logs, firstLog, unsynced, flushingTo, tables }: MemtableState): Caption {
+  if (unsynced)
+    return sentence`The power fails before the write of ${word(unsynced.key)} is synced or acknowledged, so it may be lost. Restart to recover the earlier writes.`;
+  const isUnsynced = flushingTo !== undefined && tables[0]?.number !== flushingTo;
   const isLogged = logs.some(({ number, records }) => number >= firstLog && records.length > 0);
-  return `The power fails ${when}. ${isLogged ? 'The log on disk still has those writes' : 'The disk is unaffected'}, so restart to recover.`;
+  return [
+    `The power fails, and erases the memory${isUnsynced ? ` and the unsynced table ${flushingTo}` : ''}. `,
+    `${isLogged ? 'The log on disk still has those writes' : 'The disk is unaffected'}, so restart to recover.`,
+  ];
 }
 
 function restartSteps(passage: MemtablePassage): StepDrafts {
   const { before, after } = passage;
   const opened = passage.stepAt('store.open.end', `memtable-${after.memtable.number}`);
-  if (!opened) return [];
-  const count = after.memtable.rows.length;
+  const inserts = passage.entries.filter(({ event }) => event.type.startsWith('memtable.'));
+  const replay = replayStep(inserts);
+  const replayed = replay && { ...replay, code: passage.all('wal.replay.end').at(-1) };
+  if (!opened) return [replayed];
   const dropped = before.tables.find(({ number }) =>
     after.tables.every((one) => one.number !== number),
   );
   const obsolete = after.logs.findLast(({ number }) => number < after.firstLog);
-  const unlisted = dropped
-    ? `never listed table ${dropped.number}`
-    : obsolete && `no longer lists log ${obsolete.number}`;
-  const start = unlisted ? `The manifest ${unlisted}, so recovery ignores it and` : 'Recovery';
-  const caption =
-    count > 0
-      ? `${start} replays ${plural(count, 'write')} from the log into memory. No acknowledged write is lost.`
-      : `${start} finds nothing to replay, because every acknowledged write is in a table.`;
-  return [{ ...opened, name: 'Recover', caption }];
+  const lost = before.unsynced && before.unsynced.sequence > after.lastSequence && before.unsynced;
+  const ignored = dropped
+    ? `The manifest never listed table ${dropped.number}, so recovery has ignored it.`
+    : obsolete &&
+      `The manifest says to replay from log ${after.firstLog}, so recovery has ignored log ${obsolete.number}.`;
+  const done = replay
+    ? `Recovery has replayed ${plural(inserts.length, 'write')}.`
+    : 'Recovery finds nothing to replay.';
+  const cause = lost
+    ? sentence`The unsynced write of ${word(lost.key)} is gone.`
+    : (ignored ?? done);
+  const result = replay
+    ? 'No acknowledged write is lost'
+    : 'Every acknowledged write is in a table';
+  return [replayed, { ...opened, name: 'Open', caption: sentence`${cause} ${result}.` }];
 }
 
 /** Explains the table that a write leaves if it finds both memtables full. */
@@ -233,7 +245,7 @@ function tableSteps(passage: MemtablePassage): StepDrafts {
     edit && {
       ...moving('Switch', 2600),
       phrase: `The manifest switches to table ${table}`,
-      caption: `The manifest is the list of live files. One synced edit adds table ${table} to it and removes ${logsText(state.logs.slice(0, -1))}.`,
+      caption: `The manifest lists the tables, and names the oldest log to replay. One synced edit adds table ${table} and advances to log ${edit.event.logNumber}.`,
       at: edit,
       code: { name: 'store.flush.end', at: passage.all('store.flush.end').at(-1) },
       focus: 'manifest',
@@ -272,16 +284,17 @@ function writeSteps(passage: MemtablePassage): StepDrafts {
   const row = after.memtable.rows.find(({ sequence }) => sequence === at?.event.sequence);
   if (!row) return [];
   const { key, value, end, sequence } = row;
-  const focus = ['log', `entry-${sequence}`];
+  const legs = [passage.find('wal.append'), passage.all('wal.sync').at(-1), at];
+  const write = { legs, motionMs: WRITE_MS, focus: ['log', `entry-${sequence}`] };
   const older = after.memtable.rows.filter((one) => one.key === key && !one.end)[1];
   const kept = older?.value === null ? ' The tombstone stays, hidden by the newer entry.' : '';
   if (value !== null)
     return [
       {
-        ...moving('Put', PUT_MS),
-        caption: sentence`${entryText(row)} goes to the log, and then into the memtable.${kept}`,
+        ...write,
+        name: 'Put',
+        caption: sentence`${entryText(row)} is synced to the log, and then goes into the memtable.${kept}`,
         code: at,
-        focus,
       },
     ];
   const marker = end ? 'range delete' : 'tombstone';
@@ -292,10 +305,11 @@ function writeSteps(passage: MemtablePassage): StepDrafts {
   );
   return [
     {
-      ...moving('Delete', PUT_MS),
+      ...write,
+      name: 'Delete',
+      phrase: `A delete writes a ${marker}`,
       caption: sentence`A delete is a write: the store adds a ${marker} for ${code(end ? `${key} up to ${end}` : visible(key))} to the log and the memtable.`,
       at,
-      focus,
     },
     hidden[0] && {
       name: 'Result',

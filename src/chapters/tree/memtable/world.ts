@@ -8,9 +8,17 @@
 //    inspect a frozen memtable or cut the power during its flush. (If the next memtable also fills
 //    up, the engine finishes the flush, because it allows only one frozen memtable.)
 // 2. The figure reads each finished table back, so the drawing shows the real contents of its file.
-// 3. Events about the manifest's files, the directory, filters and block reads are omitted.
+// 3. Events about the manifest's files, the directory, filters and block reads are omitted. A table
+//    is reported as finished once its name is durable too, because only then is it drawn on the disk.
 
-import { Batch, type EngineEvent, type Snapshot, text, utf8 } from '../../../kit/engine.ts';
+import {
+  Batch,
+  type EngineEvent,
+  type EventOf,
+  type Snapshot,
+  text,
+  utf8,
+} from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
 import { type Row, readRows } from '../../../kit/worlds/store/tables.ts';
 import {
@@ -68,6 +76,8 @@ export class MemtableWorld {
   readonly store: StoreWorld;
   #snapshot: Snapshot | undefined;
   #puts = 0;
+  /** The table whose bytes are durable, but whose name is not yet. */
+  #unnamed: EventOf<'table.finish'> | undefined;
 
   constructor(context: Context<MemtableFigureEvent>) {
     this.#trace = context.trace;
@@ -142,11 +152,16 @@ export class MemtableWorld {
   }
 
   #onEvent(event: StoreFigureEvent): void {
-    if (!isShown(event)) return;
-    this.#trace(event);
-    if (event.type !== 'table.finish') return;
-    const { table } = event;
-    this.#trace({ type: 'client.contents', table, rows: readRows(this.store.disk, table) });
+    if (event.type === 'table.finish') this.#unnamed = event;
+    else if (isShown(event)) this.#trace(event);
+    if (event.type === 'power.cut') this.#unnamed = undefined;
+    const finished = event.type === 'directory.durable' && this.#unnamed;
+    if (!finished) return;
+    this.#unnamed = undefined;
+    const { table } = finished;
+    const rows = readRows(this.store.disk, table);
+    this.#trace(finished);
+    this.#trace({ type: 'client.contents', table, rows });
   }
 }
 
@@ -160,7 +175,6 @@ const SHOWN = new Set<EngineEvent['type']>([
   'memtable.freeze',
   'table.create',
   'table.block.write',
-  'table.finish',
   'manifest.load',
   'store.open.begin',
   'store.open.end',

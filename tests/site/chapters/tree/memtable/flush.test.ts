@@ -17,10 +17,12 @@ import {
 import { sceneOf } from '../../../../../src/chapters/tree/memtable/scene.ts';
 import { shelvesOf, tileId } from '../../../../../src/chapters/tree/memtable/shelves.ts';
 import type { MemtableAction } from '../../../../../src/chapters/tree/memtable/world.ts';
+import { FaultyFiles, Store, tableName, text, walName } from '../../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../../src/kit/play/caption.ts';
 import { actionsAt } from '../../../../../src/kit/play/history.ts';
 import { Player } from '../../../../../src/kit/play/player.svelte.ts';
+import type { Row } from '../../../../../src/kit/worlds/store/tables.ts';
 import { useFrames, watch } from '../../../kit/play/played.ts';
 
 useFrames();
@@ -201,4 +203,59 @@ test('a finished table has its entries at every position, and after a power cut 
     const cut = resultOfRun(memtable, before).state;
     for (const { rows } of [...state.tables, ...cut.tables]) expect(rows).not.toEqual([]);
   }
+});
+
+describe('a power cut', () => {
+  const WRITES = [...FULL, put('pear'), FLUSH, DELETE, put('fig'), FLUSH];
+
+  /** Returns the keys and values that these entries leave, with the newest entry of each key. */
+  function contentsOf(rows: readonly Row[]): Record<string, string | null> {
+    const sorted = rows.toSorted((a, b) => a.sequence - b.sequence);
+    const newest = new Map(sorted.map(({ key, value }) => [key, value]));
+    return Object.fromEntries([...newest].filter(([, value]) => value !== null));
+  }
+
+  test('at any event of a put, a delete or a flush leaves exactly what is drawn on the disk', () => {
+    const { player } = playing(WRITES);
+    const copies = copiesOf(player.run.history);
+    for (let at = player.run.spans[FULL.length]!.first; at <= player.length; at++) {
+      player.seek(at);
+      const { state, cursor } = sceneOf(player);
+      const files = new FaultyFiles({}, copies[cursor]);
+      const names = [
+        ...state.logs.map(({ number }) => walName(number)),
+        ...state.tables.map(({ number }) => tableName(number)),
+      ];
+      expect(files.list(), `event ${at}`).toEqual(expect.arrayContaining(names));
+      const scan = Store.open({ files, seed: 1 }).scan();
+      const recovered: Record<string, string> = {};
+      while (scan.next()) recovered[text(scan.key)] = text(scan.value);
+      const drawn = [
+        ...state.logs.flatMap(({ records }) => records),
+        ...state.tables.flatMap(({ rows }) => rows),
+      ];
+      expect(contentsOf(drawn), `event ${at}`).toEqual(recovered);
+    }
+  });
+
+  test.each([put('pear'), DELETE])('before the sync of a $do says what becomes of it', (write) => {
+    const { player } = playing([...FULL, FLUSH, write]);
+    const appended = player.entries.findLast(({ event }) => event.type === 'wal.append')!;
+    const actions = actionsAt(player.run, appended.index + 1, CUT);
+    const resultOf = (...more: MemtableAction[]) =>
+      captionText(playing([...actions, ...more]).steps.at(-1)!.caption);
+    expect(resultOf()).toContain('so it may be lost');
+    expect(resultOf(RESTART)).toMatch(/^The unsynced write of \w+ is gone\./);
+    const kept = { do: 'restart', survive: 'everything' } as const;
+    expect(resultOf(kept)).toContain('replayed 1 write');
+    expect(resultOfRun(memtable, [...actions, kept]).state.logs.at(-1)?.records).toHaveLength(1);
+  });
+
+  test('is followed by a replay that lifts each record in turn', () => {
+    const { player } = playing([...FULL, CUT, RESTART]);
+    const risen = new Set<string | undefined>();
+    for (; player.isMoving; watch(player, 100))
+      risen.add(sceneOf(player).rising?.value ?? undefined);
+    expect([...risen].filter(Boolean)).toEqual(['1', '2', '3', '4', '5', '6']);
+  });
 });
