@@ -18,7 +18,6 @@ import { mentioning } from '../../support/captions.ts';
 /** The page of each figure that has referrals. */
 const PAGES: Record<string, string> = {
   'hash-table': 'memory/key-value-store',
-  'crash-anywhere': 'durability/recovery',
   manifest: 'tree/manifest',
   'both-trees': 'tree/b-tree',
   'as-of': 'transactions/mvcc',

@@ -40,8 +40,8 @@ test('a flush moves the entries to a table, where a tombstone hides one', {
   await expect(arrow).toBeVisible();
   await press(button(figure, 'Get'), hasTouch);
   await toTheEnd(figure);
-  await expect(figure.locator('.card[data-concept="durable"]')).toHaveCount(5);
-  await expect(figure.locator('.card[data-hidden]')).toContainText('eel');
+  await expect(figure.locator('.card')).toHaveCount(6);
+  await expect(figure.locator('.card.hidden')).toContainText('eel');
   await expect(arrow).toHaveCount(0);
   await expect(figure.locator('.figure-caption')).toHaveText(
     captionFor(memtable, {
@@ -201,7 +201,7 @@ test('the reader’s keys are legible in the field, on the shelves and in the ol
     'Log 3',
     ...keys.slice(0, -2),
   ]);
-  await expect(figure.locator('[data-part="log"] .ui-cell b')).toHaveText(keys.slice(-2));
+  await expect(figure.locator('[data-part="log"] .entry b')).toHaveText(keys.slice(-2));
 });
 
 test('a reader who only scrolls to the deletes can delete a key', async ({ page }) => {
@@ -210,4 +210,12 @@ test('a reader who only scrolls to the deletes can delete a key', async ({ page 
   await expect(button(figure, 'Delete')).toHaveCount(0);
   await page.locator('#deletes-and-tombstones').evaluate((heading) => heading.scrollIntoView());
   await expect(button(figure, 'Delete')).toBeInViewport();
+});
+
+test('a put in the middle of a flush says why the flush has finished', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  const figure = await startFigure(page, 'memtable');
+  await button(figure, 'Flush to a table').click();
+  await button(figure, 'Put').click();
+  await expect(captionOf(figure)).toContainText('has finished the flush before your put');
 });
