@@ -6,7 +6,7 @@ import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { rerunWith } from '../../../kit/play/settings.ts';
 import SelectField from '../../../kit/ui/SelectField.svelte';
 import { meetsP99, SOLUTION } from './check.ts';
-import FunnelStage from './FunnelStage.svelte';
+import Lanes from './Lanes.svelte';
 import { meetP99, settingsIn } from './scenario.ts';
 import { msText } from './world.ts';
 
@@ -42,7 +42,7 @@ function rule(player: PlayerOf<typeof meetP99>, name: 'groupMax' | 'waitTicks') 
   question="Which settings meet both limits?"
   actions="none"
 >
-  {#snippet stage(player)}<FunnelStage {player} showsLimits />{/snippet}
+  {#snippet stage(player)}<Lanes {player} showsLimits />{/snippet}
   {#snippet controls(player)}
     <SelectField
       label="Max group size"

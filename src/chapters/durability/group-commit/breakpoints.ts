@@ -26,6 +26,5 @@ export default {
     note: 'The log has reached its limit. Creating the next one syncs its header and its name.',
   },
   waiting: 'The store takes no group until the disk completes the sync in flight.',
-  ungrouped: 'The engine always groups its queue, so the figure submits one write at a time.',
   'client.rules': 'No code runs. The settings take effect when the clients arrive.',
 } satisfies Breakpoints;

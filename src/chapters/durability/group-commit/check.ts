@@ -5,7 +5,7 @@ import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
 import { type GroupState, latenciesOf, percentile, syncsDone } from './projection.ts';
 import { loadUnder, meetP99 } from './scenario.ts';
-import { type GroupAction, type GroupEvent, msText } from './world.ts';
+import { GROUPED, type GroupAction, type GroupEvent, msText } from './world.ts';
 
 export const P99_TICKS_MAX = 65;
 export const SYNCS_MAX = 14;
@@ -22,9 +22,9 @@ function isTask({ history }: HistoryResult<GroupAction, GroupState, GroupEvent>)
 export function meetsP99(result: HistoryResult<GroupAction, GroupState, GroupEvent>): Verdict {
   if (!isTask(result))
     return incorrect('The disk or the workload differs from the exercise. Start over.');
-  const latencies = latenciesOf(result.state);
+  const latencies = latenciesOf(result.state.lanes[GROUPED]);
   const p99 = percentile(latencies, 99) ?? 0;
-  const syncs = syncsDone(result.state);
+  const syncs = syncsDone(result.state.lanes[GROUPED]);
   const found = `The p99 is ${msText(p99)}, with ${syncs} syncs.`;
   const slow = p99 > P99_TICKS_MAX;
   const costly = syncs > SYNCS_MAX;

@@ -5,15 +5,15 @@ import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts'
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { latenciesOf } from './projection.ts';
 import { groupCommit, LOADS, loadUnder } from './scenario.ts';
-import { RULES } from './world.ts';
+import { GROUPED, RULES } from './world.ts';
 
 const { history, state } = resultOfRun(groupCommit, loadUnder({}, LOADS[2]));
 /** The longest latency, as a multiple of the sync time. */
-const syncs = Math.max(...latenciesOf(state)) / RULES.syncTicks;
+const syncs = Math.max(...latenciesOf(state.lanes[GROUPED])) / RULES.syncTicks;
 
 export const moreClients: PredictionDeclaration = {
   id: 'group-commit/alone',
-  question: `Now ${state.clients.length} clients arrive, six times as often, on the same disk. What happens to the longest wait?`,
+  question: `Now ${state.lanes[GROUPED].clients.length} clients arrive, six times as often, on the same disk. What happens to the longest wait with group commit?`,
   choices: [
     {
       id: 'doubles',

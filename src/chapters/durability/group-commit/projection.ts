@@ -1,10 +1,10 @@
-// State of the group commit figure (clients, groups and syncs), folded from the events of a run.
+// State of the group commit figure (each lane's clients, groups and syncs), folded from the events of a run.
 //
 //     client    arrived ───── queue ─────> written ── its group's sync ──> answered
 //     disk                 idle           busy: one sync after the other
 
 import { FileHeader, type Recorded } from '../../../kit/engine.ts';
-import type { GroupEvent, Rules } from './world.ts';
+import { GROUPED, type GroupEvent, RULES, type Rules } from './world.ts';
 
 /** The timestamp of something that has not happened yet. */
 export const NOT_YET = -1;
@@ -12,6 +12,7 @@ export const NOT_YET = -1;
 export interface ClientState {
   readonly id: number;
   readonly arrivedTicks: number;
+  readonly appendedTicks: number;
   readonly answeredTicks: number;
   /** The zero-based index of the client's group, or `NOT_YET` while its write is queued. */
   readonly group: number;
@@ -27,56 +28,67 @@ export interface SyncState {
   readonly group: number;
 }
 
-export interface GroupState {
-  readonly rules: Rules | undefined;
-  readonly nowTicks: number;
+export interface LaneState {
   readonly clients: readonly ClientState[];
   readonly syncs: readonly SyncState[];
   /** The number of groups started. */
   readonly groups: number;
+  /** The result of the recovery after a power cut. */
+  readonly check?: { readonly recovered: number; readonly lost: number };
 }
 
-export const NO_GROUPS: GroupState = {
-  rules: undefined,
-  nowTicks: 0,
-  clients: [],
-  syncs: [],
-  groups: 0,
-};
+export interface GroupState {
+  readonly rules: Rules;
+  readonly isOff: boolean;
+  readonly lanes: readonly [alone: LaneState, grouped: LaneState];
+}
 
-export function projectGroups(given: GroupState, entry: Recorded<GroupEvent>): GroupState {
-  const { event, timeTicks } = entry;
-  const state = given.nowTicks === timeTicks ? given : { ...given, nowTicks: timeTicks };
+const NO_WRITES: LaneState = { clients: [], syncs: [], groups: 0 };
+export const NO_GROUPS: GroupState = { rules: RULES, isOff: false, lanes: [NO_WRITES, NO_WRITES] };
+
+export function projectGroups(state: GroupState, entry: Recorded<GroupEvent>): GroupState {
+  const { event, node } = entry;
+  if (event.type === 'client.rules') return { ...NO_GROUPS, rules: event };
+  if (event.type === 'power.cut') return { ...state, isOff: true };
+  const [alone, grouped] = state.lanes;
+  return {
+    ...state,
+    lanes:
+      node === GROUPED
+        ? [alone, projectLane(grouped, entry)]
+        : [projectLane(alone, entry), grouped],
+  };
+}
+
+function projectLane(state: LaneState, { event, timeTicks }: Recorded<GroupEvent>): LaneState {
   switch (event.type) {
-    case 'client.rules': {
-      const { type: _, ...rules } = event;
-      return { ...NO_GROUPS, nowTicks: timeTicks, rules };
-    }
     case 'client.arrive':
       return { ...state, clients: [...state.clients, arrived(event.client, timeTicks)] };
     case 'client.answer':
       return changeClient(state, event.client, { answeredTicks: timeTicks });
+    case 'client.check':
+      return { ...state, check: event };
     case 'store.write.begin':
       return { ...state, groups: state.groups + 1 };
     case 'wal.append':
-      return appended(state);
+      return appended(state, timeTicks);
     case 'file.sync':
-      return syncRequested(state, event.size > FileHeader.size);
+      return syncRequested(state, event.size > FileHeader.size, timeTicks);
     case 'directory.sync':
-      return syncRequested(state, false);
+      return syncRequested(state, false, timeTicks);
     case 'file.durable':
     case 'directory.durable':
-      return syncCompleted(state);
+      return syncCompleted(state, timeTicks);
     default:
       return state;
   }
 }
 
 function arrived(id: number, arrivedTicks: number): ClientState {
-  return { id, arrivedTicks, answeredTicks: NOT_YET, group: NOT_YET };
+  return { id, arrivedTicks, appendedTicks: NOT_YET, answeredTicks: NOT_YET, group: NOT_YET };
 }
 
-function changeClient(state: GroupState, id: number, change: Partial<ClientState>): GroupState {
+function changeClient(state: LaneState, id: number, change: Partial<ClientState>): LaneState {
   const clients = state.clients.map((client) =>
     client.id === id ? { ...client, ...change } : client,
   );
@@ -84,26 +96,26 @@ function changeClient(state: GroupState, id: number, change: Partial<ClientState
 }
 
 /** Assigns the record to the oldest queued client, because writes are appended in arrival order. */
-function appended(state: GroupState): GroupState {
+function appended(state: LaneState, appendedTicks: number): LaneState {
   const next = state.clients.find(({ group }) => group === NOT_YET);
-  return next ? changeClient(state, next.id, { group: state.groups - 1 }) : state;
+  return next ? changeClient(state, next.id, { group: state.groups - 1, appendedTicks }) : state;
 }
 
-function syncRequested(state: GroupState, hasWrites: boolean): GroupState {
+function syncRequested(state: LaneState, hasWrites: boolean, nowTicks: number): LaneState {
   const idle = state.syncs.at(-1)?.doneTicks !== NOT_YET;
-  const beganTicks = idle ? state.nowTicks : NOT_YET;
+  const beganTicks = idle ? nowTicks : NOT_YET;
   const group = Math.max(state.groups - 1, 0);
   const sync = { hasWrites, beganTicks, doneTicks: NOT_YET, group };
   return { ...state, syncs: [...state.syncs, sync] };
 }
 
 /** Completes the oldest pending sync and starts the next one. */
-function syncCompleted(state: GroupState): GroupState {
+function syncCompleted(state: LaneState, nowTicks: number): LaneState {
   const at = state.syncs.findIndex(({ doneTicks }) => doneTicks === NOT_YET);
   if (at < 0) return state;
   const syncs = state.syncs.map((sync, index) => {
-    if (index === at) return { ...sync, doneTicks: state.nowTicks };
-    return index === at + 1 ? { ...sync, beganTicks: state.nowTicks } : sync;
+    if (index === at) return { ...sync, doneTicks: nowTicks };
+    return index === at + 1 ? { ...sync, beganTicks: nowTicks } : sync;
   });
   return { ...state, syncs };
 }
@@ -111,7 +123,7 @@ function syncCompleted(state: GroupState): GroupState {
 // Queries used by the figure and the check.
 
 /** Returns the latencies of the acknowledged writes, in ticks and in ascending order. */
-export function latenciesOf({ clients }: GroupState): number[] {
+export function latenciesOf({ clients }: LaneState): number[] {
   return clients
     .filter(({ answeredTicks }) => answeredTicks !== NOT_YET)
     .map(({ arrivedTicks, answeredTicks }) => answeredTicks - arrivedTicks)
@@ -123,10 +135,24 @@ export function percentile(sorted: readonly number[], percent: number): number |
   return sorted[Math.max(Math.ceil((sorted.length * percent) / 100) - 1, 0)];
 }
 
-export function waitingCount({ clients }: GroupState): number {
+export function waitingCount({ clients }: LaneState): number {
   return clients.filter(({ group }) => group === NOT_YET).length;
 }
 
-export function syncsDone({ syncs }: GroupState): number {
+export function syncsDone({ syncs }: LaneState): number {
   return syncs.filter(({ doneTicks }) => doneTicks !== NOT_YET).length;
+}
+
+/** Returns the number of writes in a group. */
+export function sizeOf({ clients }: LaneState, index: number): number {
+  return clients.filter(({ group }) => group === index).length;
+}
+
+/** Returns the longest wait so far, which may be that of a write that is still waiting. */
+export function longestWait({ clients }: LaneState, nowTicks: number): number {
+  const waits = clients.map(
+    ({ arrivedTicks, answeredTicks }) =>
+      (answeredTicks === NOT_YET ? nowTicks : answeredTicks) - arrivedTicks,
+  );
+  return Math.max(0, ...waits);
 }

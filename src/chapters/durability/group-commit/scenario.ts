@@ -1,12 +1,12 @@
-// The scenario of the group commit figure: clients, a store and a slow disk in virtual time.
+// The scenario of the group commit figure: clients, two stores and their slow disks in virtual time.
 
-import type { Recorded } from '../../../kit/engine.ts';
 import { boolean, integer, optional } from '../../../kit/play/action-schema.ts';
 import { DURABLE } from '../../../kit/play/concepts.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
 import { sentence } from '../../../kit/play/sentence.ts';
-import { type GroupState, NO_GROUPS, NOT_YET, projectGroups } from './projection.ts';
-import { narrate } from './story.ts';
+import { plural } from '../../../kit/ui/format.ts';
+import { type GroupState, NO_GROUPS, projectGroups } from './projection.ts';
+import { LANE_NAMES, narrate, progressIn } from './story.ts';
 import {
   type GroupAction,
   type GroupEvent,
@@ -35,12 +35,6 @@ export function loadUnder(rules: Partial<Rules>, load: Partial<Load> = {}): Grou
   ];
 }
 
-/** One client sends each row when the previous one is durable, or sends all rows as one group. */
-export function importRows(isBatched: boolean): GroupAction[] {
-  const load = { everyTicks: isBatched ? 0 : RULES.syncTicks, even: true, isImport: true };
-  return loadUnder(isBatched ? {} : { groupMax: 1 }, load);
-}
-
 /** Returns the rules and the load of a history. */
 export function settingsIn(actions: readonly GroupAction[]): { rules: Rules; load: Load } {
   return {
@@ -51,9 +45,10 @@ export function settingsIn(actions: readonly GroupAction[]): { rules: Rules; loa
 
 export const groupCommit = defineScenario<GroupWorld, GroupAction, GroupState, GroupEvent>({
   id: 'group-commit',
+  version: 2,
   setupCount: 1,
   seed: 6,
-  script: loadUnder({ groupMax: 1 }),
+  script: [{ do: 'rules', ...RULES }],
   actions: {
     rules: {
       label: ({ syncTicks }) => `A disk with syncs of ${msText(syncTicks)}`,
@@ -74,32 +69,40 @@ export const groupCommit = defineScenario<GroupWorld, GroupAction, GroupState, G
         isImport: optional(boolean),
       },
     },
+    cut: 'Cut the power',
   },
 
   create: (context) => new GroupWorld(context),
+  cutPower: (world) => world.cutPower(),
+  keepsPace: (action) => action.do === 'serve',
+  // Each step sets its own duration, so the rate only selects virtual time.
+  ticksPerMs: 1,
 
   initial: NO_GROUPS,
   project: projectGroups,
 
-  opening: 'The store is open and the disk is idle. Clients are about to arrive.',
-  poster: (entries) => afterArrival(entries, LOAD.clients),
-  prompt:
-    'Each write gets its own sync, so writes have to wait for the disk. Turn on group commit.',
+  opening: 'Both stores are open, and their disks are idle.',
+  prompt: `Two stores will receive the same writes, and a sync takes ${msText(RULES.syncTicks)}. Start the race, and cut the power whenever you like.`,
   narrate,
+  systemOf: ({ event, node }) =>
+    /^(race\.|power\.|client\.rules)/.test(event.type) ? undefined : LANE_NAMES[node],
   events: {
-    'client.rules'({ syncTicks, groupMax, waitTicks }) {
-      const writes = groupMax < RULES.groupMax ? `Up to ${groupMax} writes` : 'Waiting writes';
-      const sharing = groupMax === 1 ? 'Each write gets its own sync' : `${writes} share a sync`;
-      const delay = waitTicks > 0 ? `, with a commit delay of ${msText(waitTicks)}` : '';
-      return `A sync on this disk takes ${msText(syncTicks)}. ${sharing}${delay}.`;
-    },
-    'client.arrive': ({ client }, { state }) =>
-      state.syncs.at(-1)?.doneTicks === NOT_YET
-        ? `Write ${client} arrives while the disk is busy, so it joins the queue.`
-        : `Write ${client} arrives while the disk is idle.`,
+    'client.rules': ({ syncTicks }) =>
+      `Each store has a disk whose syncs take ${msText(syncTicks)}.`,
+    'client.arrive': ({ client }) => `Write ${client} joins the queue.`,
+    'client.check': ({ recovered }) => `Recovery finds ${plural(recovered, 'write')}.`,
+    'race.time': (_, { state }) => progressIn(state),
     'client.answer': ({ client, waitedTicks }) =>
       sentence`The store acknowledges write ${client} as ${DURABLE} after ${msText(waitedTicks)}.`,
   },
+
+  buttons: ({ isOff, lanes }) => [
+    {
+      action: { do: 'cut' },
+      kind: 'fault',
+      unavailable: isOff || lanes[0].clients.length === 0 ? 'Start a race first.' : undefined,
+    },
+  ],
 });
 
 /** The exercise's scenario: 60 clients that arrive about one millisecond apart. */
@@ -107,14 +110,5 @@ export const meetP99: typeof groupCommit = {
   ...groupCommit,
   id: 'meet-p99',
   script: loadUnder({ groupMax: 1 }, { clients: 60, everyTicks: 10 }),
-  poster: (entries) => entries.length,
   prompt: 'Each write gets its own sync, so the run exceeds both limits. Change the settings.',
 };
-
-/** Returns the cursor just after client number `count` arrives. */
-function afterArrival(entries: readonly Recorded<GroupEvent>[], count: number): number {
-  const at = entries.findIndex(
-    ({ event }) => event.type === 'client.arrive' && event.client === count,
-  );
-  return at + 1 || entries.length;
-}

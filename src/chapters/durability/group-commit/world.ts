@@ -1,5 +1,5 @@
-// A virtual-time simulation of group commit: clients write to a store whose disk takes time to
-// sync.
+// A virtual-time simulation of group commit. Two stores receive the same writes on one clock. The
+// first gives each write its own sync, and the second follows the rules. An entry's node is its lane.
 //
 //     clients ──> WriteQueue ──> Store.writeGroup ──> log
 //        ^                                         | sync
@@ -14,10 +14,16 @@
 //    waited `waitTicks`. With a delay of 0, the disk is never idle while a write is queued. The
 //    engine has neither setting, so writes are held here until their group is due.
 // 3. Within one tick, a sync completes first, then clients arrive, and then a group is committed.
+// 4. A power cut loses all unsynced data, which is the worst case. Each store then recovers.
 
-import { Batch, type EngineEvent, Random, utf8 } from '../../../kit/engine.ts';
-import type { Context } from '../../../kit/play/scenario.ts';
+import { TRAVEL_TICKS } from '../../../kit/draw/sync-lane.ts';
+import { type EngineEvent, Random } from '../../../kit/engine.ts';
+import type { Context, Cut } from '../../../kit/play/scenario.ts';
 import { NEVER, SYNC_TICKS, TimedStore } from '../../../kit/worlds/store/timed-store.ts';
+import { readText, toBatch } from '../../../kit/worlds/store/world.ts';
+
+/** The lane of the store that follows the rules. */
+export const GROUPED = 1;
 
 /** Formats ticks, which are tenths of a millisecond: `2.4 ms`. */
 export function msText(ticks: number): string {
@@ -51,34 +57,94 @@ export interface Load {
   readonly isImport?: boolean;
 }
 
-export type GroupAction = ({ readonly do: 'rules' } & Rules) | ({ readonly do: 'serve' } & Load);
+export type GroupAction =
+  ({ readonly do: 'rules' } & Rules) | ({ readonly do: 'serve' } & Load) | Cut;
 
 export type GroupEvent =
   | EngineEvent
   | ({ readonly type: 'client.rules' } & Rules)
-  | { readonly type: 'client.arrive'; readonly client: number; readonly bytes: number }
+  | { readonly type: 'client.arrive'; readonly client: number }
   /** The client's write is acknowledged as durable. */
-  | { readonly type: 'client.answer'; readonly client: number; readonly waitedTicks: number };
+  | { readonly type: 'client.answer'; readonly client: number; readonly waitedTicks: number }
+  /** The number of writes that the recovered store has, and of acknowledged ones that it lacks. */
+  | { readonly type: 'client.check'; readonly recovered: number; readonly lost: number }
+  /** A moment at which no write is traveling to a page cache or a disk, so that a step can end. */
+  | { readonly type: 'race.time' };
 
-interface PendingWrite {
-  readonly client: number;
-  readonly arrivedTicks: number;
-  readonly payload: Uint8Array;
+const keyOf = (client: number) => `order ${client}`;
+
+/** One store and its queue. */
+class Lane {
+  readonly #rules: Rules;
+  readonly #trace: (event: GroupEvent) => void;
+  readonly #store: TimedStore;
+  readonly #held: { readonly client: number; readonly arrivedTicks: number }[] = [];
+  #isTraced = false;
+  #nowTicks = 0;
+  #clients = 0;
+  #acknowledged = 0;
+
+  constructor(rules: Rules, random: Random, { seed, trace }: Context<GroupEvent>) {
+    this.#rules = rules;
+    this.#trace = trace;
+    this.#store = new TimedStore(random, rules.syncTicks, {
+      seed,
+      logBytes: rules.logBytes,
+      trace: (event) => this.#isTraced && trace(event),
+    });
+    this.#isTraced = true;
+  }
+
+  /** The time at which a sync completes or a group is committed, if no more clients arrive. */
+  get dueTicks(): number {
+    const [first] = this.#held;
+    const { syncDoneTicks } = this.#store;
+    if (first === undefined || syncDoneTicks !== NEVER) return syncDoneTicks;
+    const { groupMax, waitTicks } = this.#rules;
+    return this.#held.length >= groupMax ? this.#nowTicks : first.arrivedTicks + waitTicks;
+  }
+
+  /** Runs one tick, and reports whether a sync began or completed. */
+  tick(nowTicks: number, arrivals: number): boolean {
+    this.#nowTicks = nowTicks;
+    const completes = this.#store.syncDoneTicks === nowTicks;
+    if (completes) this.#store.completeSync();
+    for (let nth = 0; nth < arrivals; nth++) {
+      this.#held.push({ client: ++this.#clients, arrivedTicks: nowTicks });
+      this.#trace({ type: 'client.arrive', client: this.#clients });
+    }
+    const commits = this.dueTicks <= nowTicks;
+    if (commits) this.#commit();
+    return completes || commits;
+  }
+
+  /** Cuts the power, and reads every client's key from the recovered store. */
+  crash(): void {
+    this.#isTraced = false;
+    const store = this.#store.crash();
+    const found = Array.from({ length: this.#clients }, (_, nth) =>
+      readText(store, keyOf(nth + 1)),
+    );
+    const lost = found.slice(0, this.#acknowledged).filter((value) => value === null).length;
+    this.#trace({ type: 'client.check', recovered: found.filter(Boolean).length, lost });
+  }
+
+  #commit(): void {
+    for (const { client, arrivedTicks } of this.#held.splice(0, this.#rules.groupMax))
+      this.#store.submit(toBatch([[keyOf(client), 'one crab']]).bytes, 'full', () => {
+        this.#acknowledged++;
+        this.#trace({ type: 'client.answer', client, waitedTicks: this.#nowTicks - arrivedTicks });
+      });
+    this.#store.commit(this.#nowTicks);
+  }
 }
 
 export class GroupWorld {
   readonly #context: Context<GroupEvent>;
   readonly #random: Random;
-  /** Forwards events to the trace, except during setup. */
-  readonly #trace = (event: GroupEvent) => {
-    if (this.#isSetUp) this.#context.trace(event);
-  };
-  #isSetUp = false;
-  #rules = RULES;
-  #store: TimedStore | undefined;
+  /** Empty while the power is off. */
+  #lanes: readonly Lane[] = [];
   #nowTicks = 0;
-  #clients = 0;
-  #held: PendingWrite[] = [];
 
   constructor(context: Context<GroupEvent>) {
     this.#context = context;
@@ -87,45 +153,56 @@ export class GroupWorld {
 
   apply(action: GroupAction): void {
     if (action.do === 'rules') this.#start(action);
-    else this.#serve(action);
+    if (action.do === 'serve' && this.#lanes.length > 0) this.#serve(action);
   }
 
-  /** Starts over with a new disk and store. The store's first files are durable at time 0. */
-  #start(rules: Rules): void {
-    const trace = this.#trace;
-    const { seed } = this.#context;
-    this.#rules = rules;
-    this.#isSetUp = false;
-    this.#nowTicks = 0;
-    this.#clients = 0;
-    const { syncTicks, groupMax, waitTicks, logBytes } = rules;
-    this.#store = new TimedStore(this.#random.fork('disk'), syncTicks, { trace, seed, logBytes });
-    this.#isSetUp = true;
-    trace({ type: 'client.rules', syncTicks, groupMax, waitTicks, logBytes });
+  cutPower(): void {
+    if (this.#lanes.length === 0) return;
+    this.#context.trace({ type: 'power.cut' });
+    this.#inEachLane((lane) => lane.crash());
+    this.#lanes = [];
   }
 
-  /** Runs the load until every client's write is acknowledged. */
+  /** Starts over with new disks and stores. */
+  #start({ syncTicks, groupMax, waitTicks, logBytes }: Rules): void {
+    const rules = { syncTicks, groupMax, waitTicks, logBytes };
+    const random = this.#random.fork('disk');
+    this.#lanes = [{ ...RULES, syncTicks, groupMax: 1 }, rules].map(
+      (own) => new Lane(own, random, this.#context),
+    );
+    this.#context.trace({ type: 'client.rules', ...rules });
+  }
+
+  /** Runs the load until both stores have acknowledged every write. */
   #serve(load: Load): void {
-    const arrivals = this.#arrivalsOf(load);
-    while (arrivals.length > 0 || this.#held.length > 0 || this.#syncDoneTicks !== NEVER) {
-      this.#advanceTo(Math.min(this.#syncDoneTicks, arrivals[0] ?? NEVER, this.#groupDueTicks()));
-      if (this.#syncDoneTicks <= this.#nowTicks) this.#store?.completeSync();
-      while ((arrivals[0] ?? NEVER) <= this.#nowTicks) this.#arrive(arrivals.shift() as number);
-      if (this.#groupDueTicks() <= this.#nowTicks) this.#commit();
+    let arrivals = this.#arrivalsOf(load);
+    let restTicks = NEVER;
+    for (;;) {
+      const due = this.#lanes.map(({ dueTicks }) => dueTicks);
+      const nowTicks = Math.min(arrivals[0] ?? NEVER, restTicks, ...due);
+      if (nowTicks === NEVER) return;
+      this.#nowTicks = nowTicks;
+      const later = arrivals.filter((ticks) => ticks > nowTicks);
+      this.#inEachLane((lane) => {
+        if (lane.tick(nowTicks, arrivals.length - later.length))
+          restTicks = nowTicks + TRAVEL_TICKS;
+      });
+      arrivals = later;
+      if (restTicks > nowTicks) continue;
+      restTicks = NEVER;
+      this.#context.trace({ type: 'race.time' });
     }
   }
 
-  get #syncDoneTicks(): number {
-    return this.#store?.syncDoneTicks ?? NEVER;
-  }
-
-  #advanceTo(ticks: number): void {
-    this.#nowTicks = Math.max(this.#nowTicks, ticks);
-    this.#context.stamp(0, this.#nowTicks);
+  #inEachLane(act: (lane: Lane) => void): void {
+    for (const [node, lane] of this.#lanes.entries()) {
+      this.#context.stamp(node, this.#nowTicks);
+      act(lane);
+    }
   }
 
   #arrivalsOf({ clients, everyTicks, even }: Load): number[] {
-    let at = this.#nowTicks;
+    let at = this.#nowTicks + TRAVEL_TICKS;
     return Array.from({ length: clients }, () => {
       at += even ? everyTicks : this.#gapTicks(everyTicks);
       return at;
@@ -137,29 +214,5 @@ export class GroupWorld {
     let ticks = 0;
     while (meanTicks > 0 && !this.#random.chance(1, meanTicks + 1)) ticks++;
     return ticks;
-  }
-
-  #arrive(arrivedTicks: number): void {
-    const client = ++this.#clients;
-    const payload = new Batch().put(utf8(`order ${client}`), utf8('one crab')).bytes.slice();
-    this.#held.push({ client, arrivedTicks, payload });
-    this.#trace({ type: 'client.arrive', client, bytes: payload.length });
-  }
-
-  /** Returns the time at which the next group is committed if no more clients arrive. */
-  #groupDueTicks(): number {
-    const [first] = this.#held;
-    if (first === undefined || this.#syncDoneTicks !== NEVER) return NEVER;
-    const { groupMax, waitTicks } = this.#rules;
-    return this.#held.length >= groupMax ? this.#nowTicks : first.arrivedTicks + waitTicks;
-  }
-
-  #commit(): void {
-    const store = this.#store as TimedStore;
-    for (const { client, arrivedTicks, payload } of this.#held.splice(0, this.#rules.groupMax))
-      store.submit(payload, 'full', () =>
-        this.#trace({ type: 'client.answer', client, waitedTicks: this.#nowTicks - arrivedTicks }),
-      );
-    store.commit(this.#nowTicks);
   }
 }

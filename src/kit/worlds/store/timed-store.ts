@@ -25,9 +25,9 @@ export const NEVER = Number.POSITIVE_INFINITY;
 type Options = Omit<StoreOptions, 'files'> & { readonly trace: (event: EngineEvent) => void };
 
 export class TimedStore {
-  readonly disk: FaultyFiles;
   /** The time at which the sync in progress completes. */
   syncDoneTicks = NEVER;
+  readonly #disk: FaultyFiles;
   readonly #store: Store;
   readonly #syncTicks: number;
   readonly #writes = new WriteQueue(new Latencies());
@@ -35,10 +35,10 @@ export class TimedStore {
   /** Creates the store's first files, which are durable at time 0. */
   constructor(random: Random, syncTicks: number, options: Options) {
     const { trace } = options;
-    this.disk = new FaultyFiles({ random, durability: 'manual', trace });
-    const store = Store.open({ ...options, files: tracedFiles(this.disk, trace) });
+    this.#disk = new FaultyFiles({ random, durability: 'manual', trace });
+    const store = Store.open({ ...options, files: tracedFiles(this.#disk, trace) });
     store.write(new Batch().put(utf8('shop'), utf8('open')), 'full');
-    while (this.disk.syncsPending > 0) this.disk.completeSync();
+    while (this.#disk.syncsPending > 0) this.#disk.completeSync();
     store.onDurable = () => this.#writes.durable(store.durableSequence, undefined);
     this.#store = store;
     this.#syncTicks = syncTicks;
@@ -77,12 +77,18 @@ export class TimedStore {
   }
 
   completeSync(): void {
-    this.disk.completeSync(1);
+    this.#disk.completeSync(1);
     this.#beginSync(this.syncDoneTicks);
+  }
+
+  /** Cuts the power, which loses all unsynced data, and returns the store that recovery opens. */
+  crash(): Store {
+    this.#disk.powerCut();
+    return Store.open({ files: this.#disk.restart({ policy: 'lose-all' }) });
   }
 
   /** Starts the oldest pending sync, if there is one. */
   #beginSync(nowTicks: number): void {
-    this.syncDoneTicks = this.disk.syncsPending > 0 ? nowTicks + this.#syncTicks : NEVER;
+    this.syncDoneTicks = this.#disk.syncsPending > 0 ? nowTicks + this.#syncTicks : NEVER;
   }
 }

@@ -1,14 +1,27 @@
 <script lang="ts">
 // The figure in which the three sync modes race, until the reader cuts the power.
+import { ramp } from '../../../../kit/draw/ramp.ts';
+import SyncLane from '../../../../kit/draw/SyncLane.svelte';
+import { clientAt } from '../../../../kit/draw/sync-lane.ts';
 import { Player } from '../../../../kit/play/player.svelte.ts';
 import type { Button } from '../../../../kit/ui/Actions.svelte';
 import Figure from '../../../../kit/ui/Figure.svelte';
-import Lane from './Lane.svelte';
+import { SYNC_TICKS } from '../../../../kit/worlds/store/timed-store.ts';
+import { atRisk } from './projection.ts';
 import { syncRace } from './scenario.ts';
-import { MODES } from './world.ts';
+import { statusOf } from './story.ts';
+import { CACHE_X, SIZE, tilesOf } from './tiles.ts';
+import { DELAY_TICKS, MODES, TRIP_TICKS } from './world.ts';
+
+const RULES = {
+  none: 'doesn’t sync',
+  normal: `syncs after ${DELAY_TICKS / 10} ms`,
+  full: 'syncs first',
+};
 
 const player = new Player(syncRace);
 const { phase, lanes } = $derived(player.state);
+const isOff = $derived(phase === 'off');
 
 const buttons: Button[] = $derived([
   {
@@ -28,13 +41,43 @@ const buttons: Button[] = $derived([
 >
   {#snippet stage()}
     <div class="race">
-      <p class="places ui-note" aria-hidden="true">
-        <b>Clients</b><b>{phase === 'off' ? 'Erased from memory' : 'Only in memory'}</b><b>
-          On disk
-        </b>
-      </p>
       {#each MODES as mode, nth (mode)}
-        <Lane {mode} lane={lanes[nth]!} {phase} nowTicks={player.nowTicks} />
+        {const lane = $derived(lanes[nth]!)}
+        {const { syncTicks, lost } = $derived(lane)}
+        <div class="store" role="group" aria-label="Sync {mode}" data-part={mode} data-bare>
+          <p>
+            <span class="ui-note ui-ellipsis"><b><code>{mode}</code></b> {RULES[mode]}</span>
+            {#if phase !== 'ready'}
+              <span><b>{lane.acknowledged}</b> acknowledged</span>
+              <span class={{ missing: !!lost }} data-part="losses">
+                <b>{lost ?? atRisk(lane)}</b>
+                {lost === null ? 'at risk' : 'lost'}
+              </span>
+            {/if}
+          </p>
+          <SyncLane
+            {player}
+            {isOff}
+            status={statusOf(mode, lane)}
+            tiles={phase === 'ready' ? [] : tilesOf(lane, isOff)}
+            size={SIZE}
+            cacheX={CACHE_X}
+            syncSpan={syncTicks === null ? undefined : [syncTicks, syncTicks + SYNC_TICKS]}
+            diskNote="log"
+            isWaiting={(client) => lane.sendTicks[client] === null && !isOff}
+          >
+            {#each lane.sendTicks as sendTicks, client (client)}
+              {#if !isOff && sendTicks !== null && player.nowTicks < sendTicks && lane.orders.some((one) => one.client === client)}
+                {const left = $derived(ramp(sendTicks - player.nowTicks, [0, TRIP_TICKS]))}
+                <i
+                  class="shape"
+                  data-concept="committed"
+                  style:translate="{5 + left * (CACHE_X - 7)}cqw {clientAt(client)[1] + 10}cqh"
+                ></i>
+              {/if}
+            {/each}
+          </SyncLane>
+        </div>
       {/each}
     </div>
   {/snippet}
@@ -43,15 +86,47 @@ const buttons: Button[] = $derived([
 <style>
 .race {
   display: grid;
-  grid-template-rows: auto repeat(3, minmax(0, 1fr));
+  grid-template-rows: repeat(3, minmax(0, 1fr));
   gap: var(--space-2);
   height: min(21.5rem, var(--stage-room, 100rem) - 1rem);
 }
 
-/* The columns match those of Lane.svelte. */
-.places {
+.store {
   display: grid;
-  grid-template-columns: 22% 41% 37%;
-  line-height: 1;
+  grid-template: 1.25rem minmax(0, 1fr) / minmax(0, 1fr);
+}
+
+p {
+  display: grid;
+  grid-template-columns: minmax(0, 1fr) auto 4.25rem;
+  gap: var(--space-2);
+  align-items: center;
+  font-size: var(--text-label);
+  line-height: 1.2;
+  white-space: nowrap;
+}
+
+b {
+  font: 700 var(--text-ui) / 1.2 var(--font-mono);
+  color: var(--ink);
+}
+
+[data-part='losses'] {
+  padding-inline: var(--space-1);
+  text-align: end;
+}
+
+.missing,
+.missing b {
+  background: var(--wrong);
+  color: var(--on-solid);
+}
+
+/* An acknowledgment. */
+i {
+  position: absolute;
+  width: 7px;
+  height: 7px;
+  border-radius: 50%;
 }
 </style>

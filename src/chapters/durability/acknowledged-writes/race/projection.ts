@@ -15,6 +15,8 @@ export interface LaneState {
   readonly durable: number;
   /** The time at which the sync in progress began. */
   readonly syncTicks: number | null;
+  /** The first order of the last completed sync, and the time of its completion. */
+  readonly lastSync: { readonly first: number; readonly doneTicks: number };
   /** The number of acknowledged orders that recovery did not find, once it has run. */
   readonly lost: number | null;
 }
@@ -33,6 +35,7 @@ export const NO_RACE: RaceState = {
     acknowledged: 0,
     durable: 0,
     syncTicks: null,
+    lastSync: { first: 0, doneTicks: 0 },
     lost: null,
   })),
 };
@@ -67,7 +70,11 @@ function changeOf(lane: LaneState, { event, timeTicks }: Recorded<RaceEvent>): P
     case 'file.sync':
       return { syncTicks: timeTicks };
     case 'file.durable':
-      return { syncTicks: null, durable: orders.length };
+      return {
+        syncTicks: null,
+        durable: orders.length,
+        lastSync: { first: lane.durable, doneTicks: timeTicks },
+      };
     case 'client.check':
       return { lost: event.lost };
     default:

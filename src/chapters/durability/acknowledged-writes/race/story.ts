@@ -2,7 +2,8 @@
 
 import { code, sentence } from '../../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../../kit/play/steps.ts';
-import type { RaceState } from './projection.ts';
+import { plural } from '../../../../kit/ui/format.ts';
+import { atRisk, type LaneState, type RaceState } from './projection.ts';
 import { RACE_TICKS, type RaceAction, type RaceEvent } from './world.ts';
 
 const [NONE, NORMAL, FULL] = [code('none'), code('normal'), code('full')];
@@ -11,28 +12,28 @@ const PHASE_MS = 2400;
 /** The first phase is the shortest, so that the first orders are slow enough to follow. */
 const PHASES: readonly (StepDraft & { readonly endTicks: number })[] = [
   {
-    endTicks: 30,
+    endTicks: 40,
     name: 'Start',
     phrase: 'Each square is one order',
     caption:
       'Each square is an order, and each dot is an acknowledgment. A client sends its next order as soon as the last one is acknowledged.',
   },
   {
-    endTicks: 90,
+    endTicks: 100,
     name: 'full',
     phrase: sentence`${FULL} syncs first, and risks nothing`,
     caption: sentence`With ${FULL}, every client waits for a sync, so no acknowledged order is at risk. Orders that wait together share one sync.`,
     focus: 'full',
   },
   {
-    endTicks: 135,
+    endTicks: 143,
     name: 'normal',
     phrase: sentence`${NORMAL} stalls for a periodic sync`,
     caption: sentence`With ${NORMAL}, orders are at risk until a timer starts a sync. New orders have to wait while that sync runs.`,
     focus: 'normal',
   },
   {
-    endTicks: 180,
+    endTicks: 183,
     name: 'none',
     phrase: sentence`${NONE} never waits, and risks everything`,
     caption: sentence`With ${NONE}, no order waits for the disk, so this store acknowledges the most orders. All of them are at risk.`,
@@ -43,7 +44,7 @@ const PHASES: readonly (StepDraft & { readonly endTicks: number })[] = [
     name: 'Finish',
     phrase: 'Cut the power at any moment',
     caption:
-      'A store that syncs less often acknowledges more orders, but a power cut may lose those that are only in memory. Cut the power.',
+      'A store that syncs less often acknowledges more orders, but a power cut may lose those in the page cache. Cut the power.',
   },
 ];
 
@@ -60,6 +61,15 @@ export function narrate({
     const share = (until.timeTicks - startTicks) / (endTicks - startTicks);
     return { ...step, until, isContinuous: true, motionMs: share * PHASE_MS };
   });
+}
+
+/** Answers a press on a lane. */
+export function statusOf(mode: string, lane: LaneState): string {
+  const loss =
+    lane.lost === null
+      ? `A power cut now could lose ${atRisk(lane)}`
+      : `The power cut lost ${lane.lost}`;
+  return `With sync ${mode}, the disk has ${plural(lane.durable, 'order')}. ${loss} of ${plural(lane.acknowledged, 'acknowledged order')}.`;
 }
 
 function lossesIn({ lanes }: RaceState): StepDraft {

@@ -9,10 +9,10 @@
 //
 // An entry's node is the position of its store in MODES.
 
-import { type EngineEvent, Random, Store, type SyncMode } from '../../../../kit/engine.ts';
+import { type EngineEvent, Random, type SyncMode } from '../../../../kit/engine.ts';
 import type { Context, Cut } from '../../../../kit/play/scenario.ts';
 import { NEVER, SYNC_TICKS, TimedStore } from '../../../../kit/worlds/store/timed-store.ts';
-import { readText, restartDisk, toBatch } from '../../../../kit/worlds/store/world.ts';
+import { readText, toBatch } from '../../../../kit/worlds/store/world.ts';
 
 export const MODES: readonly SyncMode[] = ['none', 'normal', 'full'];
 export const RACE_TICKS = 225;
@@ -74,9 +74,7 @@ class Lane {
 
   /** Cuts the power, opens a store on a copy of what is left, and reads each acknowledged order. */
   crash(): void {
-    this.#store.disk.powerCut();
-    const files = restartDisk(this.#store.disk, 'nothing');
-    const store = Store.open({ files, memtableBytes: MEMTABLE_BYTES });
+    const store = this.#store.crash();
     const missing = this.#acknowledged.filter((key) => readText(store, key) === null);
     this.#trace({ type: 'client.check', lost: missing.length });
   }

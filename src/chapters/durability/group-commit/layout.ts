@@ -1,0 +1,108 @@
+// The places of a lane's writes. The queue fills from its exit. The page cache and the log fill row
+// by row, and the log has a frame around the writes of each sync.
+
+import {
+  clientAt,
+  LOG_X,
+  type Point,
+  type Tile,
+  TRAVEL_TICKS,
+  tripFrom,
+} from '../../../kit/draw/sync-lane.ts';
+import { type LaneState, NOT_YET, sizeOf, waitingCount } from './projection.ts';
+
+export const CACHE_X = 34;
+/** The widths, in percent, that the tiles fill in the log, and in the queue or the page cache. */
+const LOG_WIDTH = 33.6;
+const BOX_WIDTH = 25.2;
+
+/** The part of a sync that lies in one row of the log. */
+interface Frame {
+  readonly sync: number;
+  readonly at: Point;
+  length: number;
+}
+
+/** Returns a grid on which the queue or the page cache can hold all of the writes. */
+export function gridOf(writes: number) {
+  const rows = 2 * Math.max(Math.ceil(Math.sqrt(writes / 6)), 2);
+  const size = [LOG_WIDTH / (2 * rows), 100 / rows] as const;
+  const cell = (left: number, columns: number, nth: number): Point => [
+    left + (nth % columns) * size[0],
+    Math.min(Math.floor(nth / columns), rows - 1) * size[1],
+  ];
+  const boxColumns = Math.round(BOX_WIDTH / size[0]);
+  return {
+    writes,
+    rows,
+    size,
+    inLog: (nth: number) => cell(LOG_X, 2 * rows, nth),
+    // The first row leaves room for a label of two lines, unless the group needs it.
+    inCache: (nth: number) =>
+      cell(CACHE_X + 1.4, boxColumns, (nth + (boxColumns * rows) / 2) % (boxColumns * rows)),
+    inQueue: (nth: number): Point => [
+      CACHE_X - 1.4 - (Math.floor(nth / rows) + 1) * size[0],
+      (nth % rows) * size[1],
+    ],
+  };
+}
+type Grid = ReturnType<typeof gridOf>;
+
+/** Lays out the completed syncs. A sync starts a new row if that keeps it whole and leaves enough room. */
+export function logOf(lane: LaneState, grid: Grid): { tiles: Tile[]; frames: Frame[] } {
+  const columns = 2 * grid.rows;
+  const tiles: Tile[] = [];
+  const frames: Frame[] = [];
+  let cell = 0;
+  for (const [sync, { hasWrites, group, doneTicks }] of lane.syncs.entries()) {
+    if (doneTicks === NOT_YET) break;
+    const length = hasWrites ? sizeOf(lane, group) : 1;
+    const free = columns - (cell % columns);
+    const spare = columns * grid.rows - cell - (grid.writes - tiles.length);
+    if (free < length && length <= columns && free <= spare) cell += free;
+    for (let place = 0; place < length; place++, cell++) {
+      const [from, to] = [grid.inCache(place), grid.inLog(cell)];
+      if (place === 0 || cell % columns === 0) frames.push({ sync, at: to, length: 0 });
+      (frames.at(-1) as Frame).length++;
+      if (hasWrites)
+        tiles.push({ nth: tiles.length, record: 'durable', from, to, span: tripFrom(doneTicks) });
+    }
+  }
+  return { tiles, frames };
+}
+
+/**
+ * Lays out the writes that follow the `durable` ones: those in the page cache, those in the queue,
+ * and those that are on their way and arrive in `final`, the lane's last state.
+ */
+export function pendingOf(
+  lane: LaneState,
+  final: LaneState,
+  durable: number,
+  grid: Grid,
+  isOff: boolean,
+): Tile[] {
+  const head = lane.clients.length - waitingCount(lane);
+  const last = lane.clients[head - 1];
+  const [commitTicks, taken] = last ? [last.appendedTicks, sizeOf(lane, last.group)] : [0, 0];
+  const record = isOff ? 'lost' : 'volatile';
+  return (isOff ? lane : final).clients.slice(durable).map(({ arrivedTicks }, place): Tile => {
+    const nth = durable + place;
+    if (nth < head || arrivedTicks < commitTicks) {
+      const to = nth < head ? grid.inCache(place) : grid.inQueue(nth - head);
+      return {
+        nth,
+        record,
+        from: grid.inQueue(Math.max(nth - head + taken, 0)),
+        to,
+        span: tripFrom(commitTicks),
+      };
+    }
+    // A write heads for the place that it will have when it arrives.
+    const ahead = final.clients.findIndex(
+      ({ appendedTicks }) => appendedTicks === NOT_YET || appendedTicks >= arrivedTicks,
+    );
+    const to = grid.inQueue(nth - Math.max(ahead, head));
+    return { nth, record, from: clientAt(nth), to, span: tripFrom(arrivedTicks - TRAVEL_TICKS) };
+  });
+}
