@@ -1,9 +1,10 @@
 <script lang="ts">
 // One store in a race: its writes travel from the clients to the page cache and, when a sync
-// completes, to the log on its disk. A press pauses the race, and shows the lane's `status`.
-import { easeSinInOut, interpolateNumber } from 'd3';
+// completes, to the log on its disk. A press pauses the race, and says what is durable.
+import { easeSinInOut, interpolateArray } from 'd3';
 import type { Snippet } from 'svelte';
 import type { AnyPlayer } from '../play/player.svelte.ts';
+import { plural } from '../ui/format.ts';
 import { hueOf } from './lsm/layout.ts';
 import Medium from './Medium.svelte';
 import { ramp } from './ramp.ts';
@@ -11,7 +12,7 @@ import { clientAt, DISK_X, type Tile } from './sync-lane.ts';
 
 interface Props {
   player: AnyPlayer;
-  status: string;
+  name: string;
   tiles: readonly Tile[];
   /** The size of a tile and the left edge of the page cache, in percent. */
   size: readonly [width: number, height: number];
@@ -20,32 +21,32 @@ interface Props {
   syncSpan: readonly number[] | undefined;
   isOff: boolean;
   diskNote: string;
-  /** Reports whether one of the three clients is blocked. */
-  isWaiting?: (client: number) => boolean;
+  /** The line above the lane. */
+  heading: Snippet;
   /** Further objects, which lie under the tiles. */
   children: Snippet;
 }
-let { player, status, tiles, size, cacheX, syncSpan, isOff, diskNote, isWaiting, children }: Props =
+let { player, name, tiles, size, cacheX, syncSpan, isOff, diskNote, heading, children }: Props =
   $props();
 
-function placeOf({ from, to }: Tile, progress: number): string {
-  const along = (axis: 0 | 1) => interpolateNumber(from[axis], to[axis])(easeSinInOut(progress));
-  return `${along(0)}cqw ${along(1)}cqh`;
-}
-
 function explain(): void {
+  const durable = plural(tiles.filter(({ record }) => record === 'durable').length, 'write');
+  const fate = isOff ? 'which survived the power cut' : 'which would survive a power cut now';
   player.pause();
-  player.notify(status);
+  player.notify(`${name}: the disk has ${durable}, ${fate}. A write is safe only after its sync.`);
 }
 </script>
 
 <div
   class="lane"
+  role="group"
+  aria-label={name}
   style:grid-template-columns="{cacheX}% {DISK_X - cacheX}% minmax(0, 1fr)"
   style:--width="{size[0]}cqw"
   style:--height="{size[1]}cqh"
 >
-  <span></span>
+  <p class="heading" data-part="totals" data-bare>{@render heading()}</p>
+  <button type="button" aria-label="{name}: count the durable writes" onclick={explain}></button>
   <Medium kind="memory" name="Page cache" note="not synced" {isOff} part="cache" />
   <Medium kind="disk" note={diskNote}><div class="log-tape"></div></Medium>
   {#if syncSpan && !isOff}
@@ -53,45 +54,55 @@ function explain(): void {
   {/if}
   <div class="objects" aria-hidden="true">
     {#each { length: 3 }, client (client)}
-      <i
-        class={['client shape', { waiting: isWaiting?.(client) }]}
-        style:top="{clientAt(client)[1] + 5}%"
-      ></i>
+      <i class="client shape" style:top="{clientAt(client)[1] + 5}%"></i>
     {/each}
     <div>{@render children()}</div>
     {#each tiles as tile (tile.nth)}
       {const progress = $derived(isOff ? 1 : ramp(player.nowTicks, tile.span))}
+      {const [x, y] = $derived(interpolateArray(tile.from, [...tile.to])(easeSinInOut(progress)))}
       <span
         class="entry-card"
         data-concept={tile.record}
         hidden={!isOff && player.nowTicks < tile.span[0]!}
         style:--hue={hueOf(`order ${tile.nth + 1}`)}
-        style:translate={placeOf(tile, progress)}
+        style:translate="{x}cqw {y}cqh"
       ></span>
     {/each}
   </div>
-  <button type="button" aria-label={status} onclick={explain}></button>
 </div>
 
 <style>
 .lane {
-  --space-1: 2px;
-  --space-2: 4px;
   position: relative;
   display: grid;
-  min-height: 0;
-}
-
-.lane :global(.medium p) {
-  flex-wrap: var(--note-wrap, nowrap);
-  row-gap: 0;
-  overflow: hidden;
+  grid-template-rows: auto minmax(0, 1fr);
+  font-size: var(--text-label);
   line-height: 1.25;
   white-space: nowrap;
 }
 
-.lane :global([data-medium='disk']) {
+.heading {
+  display: flex;
+  flex-wrap: var(--wrap, nowrap);
+  grid-column: 1 / -1;
+  gap: 0 var(--space-2);
+  align-items: baseline;
+  margin-bottom: 2px;
+}
+
+.heading :global(b) {
+  font: 700 var(--text-ui) / 1.2 var(--font-mono);
+}
+
+.lane :global(.medium) {
   position: relative;
+  padding: 2px 4px;
+}
+
+.lane :global(.medium p) {
+  flex-wrap: var(--wrap, nowrap);
+  row-gap: 0;
+  overflow: hidden;
 }
 
 .log-tape {
@@ -101,7 +112,7 @@ function explain(): void {
 
 .progress {
   position: absolute;
-  grid-column: 2 / 3;
+  grid-area: 2 / 2 / 3 / 3;
   inset: auto 0 0;
   height: 5px;
   background: var(--c-durable);
@@ -110,6 +121,7 @@ function explain(): void {
 
 .objects {
   position: absolute;
+  grid-row: 2 / 3;
   inset: 1.55rem 0 7px;
   container-type: size;
 }
@@ -120,20 +132,20 @@ function explain(): void {
   width: 3.8%;
   height: 20%;
   border-radius: 3px 3px 0 0;
-  box-shadow:
-    -3px 7px 0 -2px var(--ink),
-    3px 7px 0 -2px var(--ink);
 }
 
-.waiting {
-  background: var(--highlight);
+.client::after {
+  content: '';
+  position: absolute;
+  inset: calc(100% + 2px) -4px auto;
+  border-top: 2px solid var(--ink);
 }
 
 .entry-card {
   position: absolute;
-  inset: calc(var(--height) * 0.17) auto auto calc(var(--width) * 0.17);
-  width: calc(var(--width) * 0.66);
-  height: calc(var(--height) * 0.66);
+  inset: calc(var(--height) * 0.16) auto auto calc(var(--width) * 0.16);
+  width: calc(var(--width) * 0.68);
+  height: calc(var(--height) * 0.68);
   border-radius: 15%;
 }
 
@@ -146,11 +158,17 @@ function explain(): void {
   border-color: var(--tone);
 }
 
+/* The button holds the first column, and its target covers the lane. */
 button {
-  position: absolute;
-  inset: 0;
   background: none;
   border: 0;
   cursor: pointer;
+}
+
+button::after {
+  content: '';
+  position: absolute;
+  z-index: 1;
+  inset: 0;
 }
 </style>

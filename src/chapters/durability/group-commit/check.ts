@@ -3,7 +3,7 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
-import { type GroupState, latenciesOf, percentile, syncsDone } from './projection.ts';
+import { type GroupState, longestWait, syncsDone } from './projection.ts';
 import { loadUnder, meetP99 } from './scenario.ts';
 import { GROUPED, type GroupAction, type GroupEvent, msText } from './world.ts';
 
@@ -22,8 +22,8 @@ function isTask({ history }: HistoryResult<GroupAction, GroupState, GroupEvent>)
 export function meetsP99(result: HistoryResult<GroupAction, GroupState, GroupEvent>): Verdict {
   if (!isTask(result))
     return incorrect('The disk or the workload differs from the exercise. Start over.');
-  const latencies = latenciesOf(result.state.lanes[GROUPED]);
-  const p99 = percentile(latencies, 99) ?? 0;
+  // The p99 of fewer than 100 writes is the longest wait.
+  const p99 = longestWait(result.state.lanes[GROUPED]);
   const syncs = syncsDone(result.state.lanes[GROUPED]);
   const found = `The p99 is ${msText(p99)}, with ${syncs} syncs.`;
   const slow = p99 > P99_TICKS_MAX;

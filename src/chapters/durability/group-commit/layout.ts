@@ -1,4 +1,4 @@
-// The places of a lane's writes. The queue fills from its exit. The page cache and the log fill row
+// The places of a lane's writes. The queue winds back from its exit. The page cache and the log fill row
 // by row, and the log has a frame around the writes of each sync.
 
 import {
@@ -18,7 +18,7 @@ const BOX_WIDTH = 25.2;
 
 /** The part of a sync that lies in one row of the log. */
 interface Frame {
-  readonly sync: number;
+  readonly part: string | undefined;
   readonly at: Point;
   length: number;
 }
@@ -37,12 +37,12 @@ export function gridOf(writes: number) {
     rows,
     size,
     inLog: (nth: number) => cell(LOG_X, 2 * rows, nth),
-    // The first row leaves room for a label of two lines, unless the group needs it.
+    // A group starts at half height, which leaves room for a label of two lines.
     inCache: (nth: number) =>
       cell(CACHE_X + 1.4, boxColumns, (nth + (boxColumns * rows) / 2) % (boxColumns * rows)),
     inQueue: (nth: number): Point => [
       CACHE_X - 1.4 - (Math.floor(nth / rows) + 1) * size[0],
-      (nth % rows) * size[1],
+      (Math.floor(nth / rows) % 2 ? rows - 1 - (nth % rows) : nth % rows) * size[1],
     ],
   };
 }
@@ -57,12 +57,13 @@ export function logOf(lane: LaneState, grid: Grid): { tiles: Tile[]; frames: Fra
   for (const [sync, { hasWrites, group, doneTicks }] of lane.syncs.entries()) {
     if (doneTicks === NOT_YET) break;
     const length = hasWrites ? sizeOf(lane, group) : 1;
+    const part = hasWrites ? ['first-sync', 'second-sync'][sync] : 'empty-sync';
     const free = columns - (cell % columns);
     const spare = columns * grid.rows - cell - (grid.writes - tiles.length);
     if (free < length && length <= columns && free <= spare) cell += free;
     for (let place = 0; place < length; place++, cell++) {
       const [from, to] = [grid.inCache(place), grid.inLog(cell)];
-      if (place === 0 || cell % columns === 0) frames.push({ sync, at: to, length: 0 });
+      if (place === 0 || cell % columns === 0) frames.push({ part, at: to, length: 0 });
       (frames.at(-1) as Frame).length++;
       if (hasWrites)
         tiles.push({ nth: tiles.length, record: 'durable', from, to, span: tripFrom(doneTicks) });

@@ -3,13 +3,13 @@
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import { latenciesOf } from './projection.ts';
+import { longestWait } from './projection.ts';
 import { groupCommit, LOADS, loadUnder } from './scenario.ts';
 import { GROUPED, RULES } from './world.ts';
 
 const { history, state } = resultOfRun(groupCommit, loadUnder({}, LOADS[2]));
 /** The longest latency, as a multiple of the sync time. */
-const syncs = Math.max(...latenciesOf(state.lanes[GROUPED])) / RULES.syncTicks;
+const syncs = longestWait(state.lanes[GROUPED]) / RULES.syncTicks;
 
 export const moreClients: PredictionDeclaration = {
   id: 'group-commit/alone',

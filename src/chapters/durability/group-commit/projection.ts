@@ -122,17 +122,8 @@ function syncCompleted(state: LaneState, nowTicks: number): LaneState {
 
 // Queries used by the figure and the check.
 
-/** Returns the latencies of the acknowledged writes, in ticks and in ascending order. */
-export function latenciesOf({ clients }: LaneState): number[] {
-  return clients
-    .filter(({ answeredTicks }) => answeredTicks !== NOT_YET)
-    .map(({ arrivedTicks, answeredTicks }) => answeredTicks - arrivedTicks)
-    .sort((a, b) => a - b);
-}
-
-/** Returns the nearest-rank percentile of `sorted`, or undefined if it is empty. */
-export function percentile(sorted: readonly number[], percent: number): number | undefined {
-  return sorted[Math.max(Math.ceil((sorted.length * percent) / 100) - 1, 0)];
+export function acknowledgedCount({ clients }: LaneState): number {
+  return clients.filter(({ answeredTicks }) => answeredTicks !== NOT_YET).length;
 }
 
 export function waitingCount({ clients }: LaneState): number {
@@ -149,7 +140,7 @@ export function sizeOf({ clients }: LaneState, index: number): number {
 }
 
 /** Returns the longest wait so far, which may be that of a write that is still waiting. */
-export function longestWait({ clients }: LaneState, nowTicks: number): number {
+export function longestWait({ clients }: LaneState, nowTicks = 0): number {
   const waits = clients.map(
     ({ arrivedTicks, answeredTicks }) =>
       (answeredTicks === NOT_YET ? nowTicks : answeredTicks) - arrivedTicks,

@@ -176,7 +176,7 @@ export class GroupWorld {
   /** Runs the load until both stores have acknowledged every write. */
   #serve(load: Load): void {
     let arrivals = this.#arrivalsOf(load);
-    let restTicks = NEVER;
+    let restTicks = (arrivals[0] as number) - TRAVEL_TICKS;
     for (;;) {
       const due = this.#lanes.map(({ dueTicks }) => dueTicks);
       const nowTicks = Math.min(arrivals[0] ?? NEVER, restTicks, ...due);

@@ -9,7 +9,6 @@ import Figure from '../../../../kit/ui/Figure.svelte';
 import { SYNC_TICKS } from '../../../../kit/worlds/store/timed-store.ts';
 import { atRisk } from './projection.ts';
 import { syncRace } from './scenario.ts';
-import { statusOf } from './story.ts';
 import { CACHE_X, SIZE, tilesOf } from './tiles.ts';
 import { DELAY_TICKS, MODES, TRIP_TICKS } from './world.ts';
 
@@ -44,28 +43,27 @@ const buttons: Button[] = $derived([
       {#each MODES as mode, nth (mode)}
         {const lane = $derived(lanes[nth]!)}
         {const { syncTicks, lost } = $derived(lane)}
-        <div class="store" role="group" aria-label="Sync {mode}" data-part={mode} data-bare>
-          <p>
-            <span class="ui-note ui-ellipsis"><b><code>{mode}</code></b> {RULES[mode]}</span>
-            {#if phase !== 'ready'}
-              <span><b>{lane.acknowledged}</b> acknowledged</span>
-              <span class={{ missing: !!lost }} data-part="losses">
-                <b>{lost ?? atRisk(lane)}</b>
-                {lost === null ? 'at risk' : 'lost'}
-              </span>
-            {/if}
-          </p>
+        <div data-part={mode} data-bare>
           <SyncLane
             {player}
             {isOff}
-            status={statusOf(mode, lane)}
+            name="Sync {mode}"
             tiles={phase === 'ready' ? [] : tilesOf(lane, isOff)}
             size={SIZE}
             cacheX={CACHE_X}
             syncSpan={syncTicks === null ? undefined : [syncTicks, syncTicks + SYNC_TICKS]}
             diskNote="log"
-            isWaiting={(client) => lane.sendTicks[client] === null && !isOff}
           >
+            {#snippet heading()}
+              <span class="ui-ellipsis"><b>{mode}</b> {RULES[mode]}</span>
+              {#if phase !== 'ready'}
+                <span><b>{lane.acknowledged}</b> acknowledged</span>
+                <span class={{ missing: !!lost }} data-part="losses">
+                  <b>{lost ?? atRisk(lane)}</b>
+                  {lost === null ? 'at risk' : 'lost'}
+                </span>
+              {/if}
+            {/snippet}
             {#each lane.sendTicks as sendTicks, client (client)}
               {#if !isOff && sendTicks !== null && player.nowTicks < sendTicks && lane.orders.some((one) => one.client === client)}
                 {const left = $derived(ramp(sendTicks - player.nowTicks, [0, TRIP_TICKS]))}
@@ -91,33 +89,21 @@ const buttons: Button[] = $derived([
   height: min(21.5rem, var(--stage-room, 100rem) - 1rem);
 }
 
-.store {
+.race > div {
   display: grid;
-  grid-template: 1.25rem minmax(0, 1fr) / minmax(0, 1fr);
 }
 
-p {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr) auto 4.25rem;
-  gap: var(--space-2);
-  align-items: center;
-  font-size: var(--text-label);
-  line-height: 1.2;
-  white-space: nowrap;
-}
-
-b {
-  font: 700 var(--text-ui) / 1.2 var(--font-mono);
-  color: var(--ink);
+.ui-ellipsis {
+  flex: 1;
 }
 
 [data-part='losses'] {
+  width: 4.25rem;
   padding-inline: var(--space-1);
   text-align: end;
 }
 
-.missing,
-.missing b {
+.missing {
   background: var(--wrong);
   color: var(--on-solid);
 }

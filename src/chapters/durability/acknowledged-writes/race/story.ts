@@ -2,8 +2,7 @@
 
 import { code, sentence } from '../../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../../kit/play/steps.ts';
-import { plural } from '../../../../kit/ui/format.ts';
-import { atRisk, type LaneState, type RaceState } from './projection.ts';
+import type { RaceState } from './projection.ts';
 import { RACE_TICKS, type RaceAction, type RaceEvent } from './world.ts';
 
 const [NONE, NORMAL, FULL] = [code('none'), code('normal'), code('full')];
@@ -61,15 +60,6 @@ export function narrate({
     const share = (until.timeTicks - startTicks) / (endTicks - startTicks);
     return { ...step, until, isContinuous: true, motionMs: share * PHASE_MS };
   });
-}
-
-/** Answers a press on a lane. */
-export function statusOf(mode: string, lane: LaneState): string {
-  const loss =
-    lane.lost === null
-      ? `A power cut now could lose ${atRisk(lane)}`
-      : `The power cut lost ${lane.lost}`;
-  return `With sync ${mode}, the disk has ${plural(lane.durable, 'order')}. ${loss} of ${plural(lane.acknowledged, 'acknowledged order')}.`;
 }
 
 function lossesIn({ lanes }: RaceState): StepDraft {
