@@ -5,12 +5,14 @@ import { Player, type PlayerOf } from '../play/player.svelte.ts';
 import type { Button } from '../ui/Actions.svelte';
 import Figure, { type FigureOverrides } from '../ui/Figure.svelte';
 import Lazy from '../ui/Lazy.svelte';
-import { piecesOf } from '../worlds/disk/pieces.ts';
+import { piecesOf, tripsOf } from '../worlds/disk/pieces.ts';
 import { disk, FILE_BYTES_MAX } from '../worlds/disk/scenario.ts';
 import { type DiskAction, FILE_NAME, letterOf } from '../worlds/disk/world.ts';
 import { bytesOf, conceptAt } from '../worlds/projections/files.ts';
 import FileLanes from './FileLanes.svelte';
 import { currentBytes } from './file-lanes.ts';
+import Laptop from './Laptop.svelte';
+import { travel } from './travel.svelte.ts';
 
 interface Props extends FigureOverrides<PlayerOf<typeof disk>> {
   /** Defaults to the scenario's buttons. */
@@ -28,6 +30,13 @@ const file = $derived(player.state.files.find(({ name }) => name === FILE_NAME))
 const survivors = $derived(
   file?.chanceBytes ? { offset: file.size - file.chanceBytes, size: file.chanceBytes } : undefined,
 );
+const event = $derived(player.entry?.event);
+const trips = $derived(tripsOf(event, player.stateAt(Math.max(player.cursor - 1, 0)), file));
+const call = $derived.by(() => {
+  if (player.state.power === 'off') return 'no power';
+  if (event?.type === 'file.append') return `append ${letterOf(player.state.appends - 1)}`;
+  return /sync|durable/.test(event?.type ?? '') ? 'sync' : 'open';
+});
 const drawn = $derived({
   ...player.state,
   files: player.state.files.map((one) => ({ ...one, segments: piecesOf(one) })),
@@ -40,18 +49,27 @@ const drawn = $derived({
   {question}
   {stage}
   stageLabel="File"
-  stageHeight="15.5rem"
+  stageHeight="17.5rem"
   actions={() => buttons ?? player.buttons}
   tabs={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
 />
 
 {#snippet stage()}
-  <FileLanes
-    state={drawn}
-    capacityBytes={FILE_BYTES_MAX}
-    showsChance
-    label={({ append }) => (append < 0 ? '' : letterOf(append))}
-  />
+  <div
+    class="ui-stack"
+    data-action={'{"do":"sync"}'}
+    {@attach travel(() => player.leg?.progress, trips)}
+  >
+    <div style="width: 9rem; height: 2.75rem; margin-inline: auto" data-action={'{"do":"append"}'}>
+      <Laptop name="Program" part="program" {call} stage="" />
+    </div>
+    <FileLanes
+      state={drawn}
+      capacityBytes={FILE_BYTES_MAX}
+      showsChance
+      label={({ append }) => (append < 0 ? '' : letterOf(append))}
+    />
+  </div>
 {/snippet}
 
 {#snippet bytes()}

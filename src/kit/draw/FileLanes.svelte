@@ -1,7 +1,7 @@
 <script lang="ts">
-// Draws the files in the page cache and on the disk, on a common scale. Appended bytes appear dashed
-// in the page cache, and drop to the disk when they are synced. A power cut leaves hollow and torn
-// boxes. A step can highlight `memory`, `disk`, `name` or `box-LABEL`.
+// Draws the files in the page cache and on the disk, on a common scale. Unsynced bytes and names are
+// dashed, and only in the page cache. A power cut leaves hollow and torn boxes. A step can highlight
+// `memory`, `disk`, `name` or `box-LABEL`. A segment is named by its ID, and can leave `cached-ID`.
 import { cssPercent } from '../ui/format.ts';
 import type { FilesState, Segment } from '../worlds/projections/files.ts';
 import { type LaneBox, layoutLanes } from './file-lanes.ts';
@@ -32,47 +32,64 @@ let {
 const { lanes, ticks } = $derived(layoutLanes(state, capacityBytes, label));
 </script>
 
-{#snippet strip(boxes: readonly LaneBox[])}
+{#snippet strip(boxes: readonly LaneBox[], isCache: boolean)}
   <div class="strip">
     {#each ticks as { at } (at)}<i style:left={cssPercent(at)}></i>{/each}
-    {#each boxes as box (box.key)}
+    {#each boxes.filter(({ concept }) => isCache || concept !== 'volatile') as box (box.key)}
+      {const isGone = $derived(isCache && box.concept !== 'volatile')}
       <div
-        class="shape ui-cell"
-        data-concept={box.concept}
-        data-part="box-{box.label}"
-        data-row={box.row}
-        data-current={box.key === current ? '' : undefined}
-        title={box.title}
+        class={isGone ? undefined : 'shape ui-cell'}
+        data-concept={isGone ? undefined : box.concept}
+        data-part={isGone ? `cached-${box.key}` : `box-${box.label} ${box.key}`}
+        data-current={box.key === current && !isGone ? '' : undefined}
+        title={isGone ? undefined : box.title}
         style:left={cssPercent(box.x)}
         style:width={cssPercent(box.width)}
       >
-        <b>{box.label}</b>
+        {#if !isGone}<b>{box.label}</b>{/if}
       </div>
     {/each}
   </div>
 {/snippet}
 
-<div class="ui-stack" style:--lane={isDense ? '1.25rem' : '3rem'}>
-  <Medium kind="memory" name="Page cache" note="not durable" isOff={state.power === 'off'}>
-    {#each lanes as { key, name, boxes } (key)}
-      {#if lanes.length > 1}<p class="ui-mono">{name}</p>{/if}
-      {@render strip(boxes.filter(({ row }) => row < 1))}
+<div class="ui-stack" style:--lane={isDense ? '1.25rem' : '2.5rem'}>
+  <Medium kind="memory" name="Page cache" note="not synced" isOff={state.power === 'off'}>
+    {#each lanes as { key, name, nameConcept, boxes } (key)}
+      <p class={['ui-mono', { only: lanes.length === 1 }]} data-part="cached-name">
+        {#if nameConcept === 'volatile'}
+          <b class="shape" data-concept="volatile" data-part="name">{name}</b>
+        {:else if lanes.length > 1}{name}{/if}
+      </p>
+      {@render strip(boxes, true)}
     {:else}
-      {@render strip([])}
+      {@render strip([], true)}
     {/each}
   </Medium>
   <Medium kind="disk">
     {#each lanes as lane (lane.key)}
       <div role="group" aria-label="File {lane.name}">
         <p class="head ui-spread ui-mono" data-part="name">
-          <b class="shape" data-concept={lane.nameConcept} title={lane.nameTitle}>{lane.name}</b>
+          {#if lane.nameConcept === 'volatile'}
+            <span class="ui-soft" title={lane.nameTitle}>
+              {lanes.length > 1 ? lane.name : 'no name'}
+            </span>
+          {:else}
+            <b
+              class="shape"
+              data-concept={lane.nameConcept}
+              data-part="stored-name"
+              title={lane.nameTitle}
+            >
+              {lane.name}
+            </b>
+          {/if}
           {#if showsChance && lane.chanceBytes > 0}
             <span>{lane.size} bytes, <b>{lane.size - lane.chanceBytes}</b> were durable</span>
           {:else}
             <span><b>{lane.durableBytes}</b> of {lane.size} bytes durable</span>
           {/if}
         </p>
-        {@render strip(lane.boxes.filter(({ row }) => row === 1))}
+        {@render strip(lane.boxes, false)}
       </div>
     {:else}
       <p class="ui-note">The disk is empty.</p>
@@ -111,22 +128,23 @@ i {
   min-height: 0;
   padding: 0;
   overflow: hidden;
-  transition: translate var(--motion-step) var(--motion-ease);
 }
 
-[data-row='0.5'] {
-  translate: 0 40%;
+.only {
+  float: right;
+  margin-top: -1.5rem;
 }
 
-[data-row='1'][data-concept='durable'] {
+.ui-cell[data-concept='durable'] {
   border-inline-end-color: var(--surface);
 }
 
 .head {
+  height: 1.3rem;
   margin-block: var(--space-1);
 }
 
-.head .shape {
+p .shape {
   padding-inline: var(--space-2);
 }
 

@@ -5,6 +5,7 @@ import { easeSinInOut, interpolateArray } from 'd3';
 import type { Snippet } from 'svelte';
 import type { AnyPlayer } from '../play/player.svelte.ts';
 import { plural } from '../ui/format.ts';
+import { orderKey } from '../worlds/store/timed-store.ts';
 import { hueOf } from './lsm/layout.ts';
 import Medium from './Medium.svelte';
 import { ramp } from './ramp.ts';
@@ -46,7 +47,7 @@ function explain(): void {
   style:--height="{size[1]}cqh"
 >
   <p class="heading" data-part="totals" data-bare>{@render heading()}</p>
-  <button type="button" aria-label="{name}: count the durable writes" onclick={explain}></button>
+  <span></span>
   <Medium kind="memory" name="Page cache" note="not synced" {isOff} part="cache" />
   <Medium kind="disk" note={diskNote}><div class="log-tape"></div></Medium>
   {#if syncSpan && !isOff}
@@ -64,11 +65,12 @@ function explain(): void {
         class="entry-card"
         data-concept={tile.record}
         hidden={!isOff && player.nowTicks < tile.span[0]!}
-        style:--hue={hueOf(`order ${tile.nth + 1}`)}
+        style:--hue={hueOf(orderKey(tile.nth))}
         style:translate="{x}cqw {y}cqh"
       ></span>
     {/each}
   </div>
+  <button type="button" aria-label="{name}: count the durable writes" onclick={explain}></button>
 </div>
 
 <style>
@@ -103,6 +105,7 @@ function explain(): void {
   flex-wrap: var(--wrap, nowrap);
   row-gap: 0;
   overflow: hidden;
+  white-space: nowrap;
 }
 
 .log-tape {
@@ -131,44 +134,40 @@ function explain(): void {
   left: 0.8%;
   width: 3.8%;
   height: 20%;
+  border-bottom: 5px double;
   border-radius: 3px 3px 0 0;
-}
-
-.client::after {
-  content: '';
-  position: absolute;
-  inset: calc(100% + 2px) -4px auto;
-  border-top: 2px solid var(--ink);
 }
 
 .entry-card {
   position: absolute;
-  inset: calc(var(--height) * 0.16) auto auto calc(var(--width) * 0.16);
-  width: calc(var(--width) * 0.68);
-  height: calc(var(--height) * 0.68);
+  inset: 0 auto auto 0;
+  width: var(--width);
+  height: var(--height);
+  transform: scale(var(--card-scale, 0.85));
   border-radius: 15%;
 }
 
 .entry-card[data-concept='volatile'] {
-  border: min(2px, var(--width) / 10) dashed var(--tone);
+  border: min(2.5px, var(--width) / 8) dashed var(--tone);
 }
 
 .entry-card[data-concept='lost'] {
+  --tone: #84928a; /* visible in an erased memory in both themes */
   background: linear-gradient(to top right, #0000 45%, var(--tone) 0 55%, #0000 0);
   border-color: var(--tone);
 }
 
-/* The button holds the first column, and its target covers the lane. */
 button {
+  position: absolute;
+  inset: 0;
   background: none;
   border: 0;
   cursor: pointer;
 }
 
-button::after {
-  content: '';
-  position: absolute;
-  z-index: 1;
-  inset: 0;
+@container figure (width < 30rem) {
+  .lane :global(svg) {
+    display: none;
+  }
 }
 </style>

@@ -1,8 +1,8 @@
 // Pure layout functions for FileLanes.svelte.
 //
 //                  0          512        1024        the same scale in every file
-//     page cache   |          |  [ C ][ D ]|         row 0: appended, not synced
-//     disk         |[== A ==][== B ==]    |          row 1: durable, lost or torn
+//     page cache   |          |  [ C ][ D ]|         appended, not synced
+//     disk         |[== A ==][== B ==]    |          durable, lost or torn
 //
 // For simplicity each byte is drawn once, although a real page cache also keeps a copy of synced
 // data.
@@ -14,7 +14,6 @@ import {
   type FileState,
   type FilesState,
   type Segment,
-  type SegmentState,
   segmentAt,
 } from '../worlds/projections/files.ts';
 
@@ -23,8 +22,6 @@ export interface LaneBox {
   /** Left edge and width, as fractions of the lane's width. */
   readonly x: number;
   readonly width: number;
-  /** 0 is the page cache and 1 is the disk. A value in between means that a sync is in progress. */
-  readonly row: number;
   readonly concept: Concept;
   readonly label: string;
   /** The tooltip and accessible description. */
@@ -49,13 +46,6 @@ export interface LaneLayout {
   readonly ticks: readonly { readonly at: number; readonly label: string }[];
 }
 
-const ROWS: Record<SegmentState, number> = {
-  volatile: 0,
-  asked: 0.5,
-  durable: 1,
-  lost: 1,
-  torn: 1,
-};
 const NAMES: Record<FileState['named'], readonly [Concept, string]> = {
   durable: ['durable', 'the name survives a power cut'],
   volatile: ['volatile', 'the name is not durable until the directory is synced'],
@@ -120,7 +110,6 @@ function layoutLane(
     key: segment.id,
     x: segment.offset / wholeBytes,
     width: segment.size / wholeBytes,
-    row: ROWS[segment.state],
     concept: conceptOf(segment),
     label: label(segment),
     title: `bytes ${segment.offset} to ${segment.offset + segment.size - 1}: ${wordOf(segment)}`,

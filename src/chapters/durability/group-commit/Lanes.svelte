@@ -5,7 +5,7 @@ import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { cssPercent } from '../../../kit/ui/format.ts';
 import { P99_TICKS_MAX, SYNCS_MAX } from './check.ts';
 import { CACHE_X, gridOf, logOf, pendingOf } from './layout.ts';
-import { longestWait, NOT_YET, syncsDone } from './projection.ts';
+import { longestWait, syncsDone } from './projection.ts';
 import { type groupCommit, settingsIn } from './scenario.ts';
 import { GROUPED, msText } from './world.ts';
 
@@ -30,7 +30,6 @@ const names = $derived(
 <div class="lanes">
   {#each lanes as lane, node (node)}
     {const log = $derived(logOf(lane, grid))}
-    {const sync = $derived(lane.syncs.find(({ doneTicks }) => doneTicks === NOT_YET))}
     {const waitTicks = $derived(longestWait(lane, player.nowTicks))}
     {const hasLimits = $derived(showsLimits && node === GROUPED)}
     {const syncs = $derived(syncsDone(lane))}
@@ -41,8 +40,10 @@ const names = $derived(
       tiles={[...log.tiles, ...pendingOf(lane, final[node]!, log.tiles.length, grid, isOff)]}
       size={grid.size}
       cacheX={CACHE_X}
-      syncSpan={sync && [sync.beganTicks, sync.beganTicks + rules.syncTicks]}
-      diskNote="one box per sync"
+      syncSpan={syncs < lane.syncs.length
+        ? [lane.syncTicks, lane.syncTicks + rules.syncTicks]
+        : undefined}
+      diskNote="a box per sync"
     >
       {#snippet heading()}
         <strong>{names[node]}</strong>
@@ -78,10 +79,11 @@ const names = $derived(
 <style>
 .lanes {
   --wrap: wrap;
+  --card-scale: 0.68;
   display: grid;
   grid-template-rows: repeat(2, minmax(0, 1fr));
   gap: var(--space-2);
-  height: min(20rem, var(--stage-room, 100rem) - 1rem);
+  height: min(20rem, 100svh - 22.5rem, var(--stage-room, 100rem) - 1rem);
 }
 
 strong {

@@ -4,7 +4,7 @@
 //     disk                 idle           busy: one sync after the other
 
 import { FileHeader, type Recorded } from '../../../kit/engine.ts';
-import { GROUPED, type GroupEvent, RULES, type Rules } from './world.ts';
+import { type GroupEvent, RULES, type Rules } from './world.ts';
 
 /** The timestamp of something that has not happened yet. */
 export const NOT_YET = -1;
@@ -21,8 +21,6 @@ export interface ClientState {
 export interface SyncState {
   /** False for the sync of a new log's header or name. */
   readonly hasWrites: boolean;
-  /** The time at which the disk started this sync. The disk performs one sync at a time. */
-  readonly beganTicks: number;
   readonly doneTicks: number;
   /** The index of the group that caused the sync. */
   readonly group: number;
@@ -33,6 +31,8 @@ export interface LaneState {
   readonly syncs: readonly SyncState[];
   /** The number of groups started. */
   readonly groups: number;
+  /** The time at which the disk last began or completed a sync. */
+  readonly syncTicks: number;
   /** The result of the recovery after a power cut. */
   readonly check?: { readonly recovered: number; readonly lost: number };
 }
@@ -43,21 +43,15 @@ export interface GroupState {
   readonly lanes: readonly [alone: LaneState, grouped: LaneState];
 }
 
-const NO_WRITES: LaneState = { clients: [], syncs: [], groups: 0 };
+const NO_WRITES: LaneState = { clients: [], syncs: [], groups: 0, syncTicks: 0 };
 export const NO_GROUPS: GroupState = { rules: RULES, isOff: false, lanes: [NO_WRITES, NO_WRITES] };
 
 export function projectGroups(state: GroupState, entry: Recorded<GroupEvent>): GroupState {
   const { event, node } = entry;
   if (event.type === 'client.rules') return { ...NO_GROUPS, rules: event };
   if (event.type === 'power.cut') return { ...state, isOff: true };
-  const [alone, grouped] = state.lanes;
-  return {
-    ...state,
-    lanes:
-      node === GROUPED
-        ? [alone, projectLane(grouped, entry)]
-        : [projectLane(alone, entry), grouped],
-  };
+  const lanes = state.lanes.map((lane, nth) => (nth === node ? projectLane(lane, entry) : lane));
+  return { ...state, lanes: lanes as [LaneState, LaneState] };
 }
 
 function projectLane(state: LaneState, { event, timeTicks }: Recorded<GroupEvent>): LaneState {
@@ -69,13 +63,13 @@ function projectLane(state: LaneState, { event, timeTicks }: Recorded<GroupEvent
     case 'client.check':
       return { ...state, check: event };
     case 'store.write.begin':
-      return { ...state, groups: state.groups + 1 };
+      return { ...state, groups: state.groups + 1, syncTicks: timeTicks };
     case 'wal.append':
       return appended(state, timeTicks);
     case 'file.sync':
-      return syncRequested(state, event.size > FileHeader.size, timeTicks);
+      return syncRequested(state, event.size > FileHeader.size);
     case 'directory.sync':
-      return syncRequested(state, false, timeTicks);
+      return syncRequested(state, false);
     case 'file.durable':
     case 'directory.durable':
       return syncCompleted(state, timeTicks);
@@ -101,23 +95,16 @@ function appended(state: LaneState, appendedTicks: number): LaneState {
   return next ? changeClient(state, next.id, { group: state.groups - 1, appendedTicks }) : state;
 }
 
-function syncRequested(state: LaneState, hasWrites: boolean, nowTicks: number): LaneState {
-  const idle = state.syncs.at(-1)?.doneTicks !== NOT_YET;
-  const beganTicks = idle ? nowTicks : NOT_YET;
-  const group = Math.max(state.groups - 1, 0);
-  const sync = { hasWrites, beganTicks, doneTicks: NOT_YET, group };
+function syncRequested(state: LaneState, hasWrites: boolean): LaneState {
+  const sync = { hasWrites, doneTicks: NOT_YET, group: state.groups - 1 };
   return { ...state, syncs: [...state.syncs, sync] };
 }
 
-/** Completes the oldest pending sync and starts the next one. */
-function syncCompleted(state: LaneState, nowTicks: number): LaneState {
-  const at = state.syncs.findIndex(({ doneTicks }) => doneTicks === NOT_YET);
-  if (at < 0) return state;
-  const syncs = state.syncs.map((sync, index) => {
-    if (index === at) return { ...sync, doneTicks: nowTicks };
-    return index === at + 1 ? { ...sync, beganTicks: nowTicks } : sync;
-  });
-  return { ...state, syncs };
+/** Completes the oldest pending sync, because the disk performs one at a time. */
+function syncCompleted(state: LaneState, doneTicks: number): LaneState {
+  const at = syncsDone(state);
+  const syncs = state.syncs.with(at, { ...(state.syncs[at] as SyncState), doneTicks });
+  return { ...state, syncs, syncTicks: doneTicks };
 }
 
 // Queries used by the figure and the check.

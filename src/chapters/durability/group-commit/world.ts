@@ -20,7 +20,6 @@ import { TRAVEL_TICKS } from '../../../kit/draw/sync-lane.ts';
 import { type EngineEvent, Random } from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
 import { NEVER, SYNC_TICKS, TimedStore } from '../../../kit/worlds/store/timed-store.ts';
-import { readText, toBatch } from '../../../kit/worlds/store/world.ts';
 
 /** The lane of the store that follows the rules. */
 export const GROUPED = 1;
@@ -71,8 +70,6 @@ export type GroupEvent =
   /** A moment at which no write is traveling to a page cache or a disk, so that a step can end. */
   | { readonly type: 'race.time' };
 
-const keyOf = (client: number) => `order ${client}`;
-
 /** One store and its queue. */
 class Lane {
   readonly #rules: Rules;
@@ -82,7 +79,6 @@ class Lane {
   #isTraced = false;
   #nowTicks = 0;
   #clients = 0;
-  #acknowledged = 0;
 
   constructor(rules: Rules, random: Random, { seed, trace }: Context<GroupEvent>) {
     this.#rules = rules;
@@ -118,23 +114,16 @@ class Lane {
     return completes || commits;
   }
 
-  /** Cuts the power, and reads every client's key from the recovered store. */
   crash(): void {
     this.#isTraced = false;
-    const store = this.#store.crash();
-    const found = Array.from({ length: this.#clients }, (_, nth) =>
-      readText(store, keyOf(nth + 1)),
-    );
-    const lost = found.slice(0, this.#acknowledged).filter((value) => value === null).length;
-    this.#trace({ type: 'client.check', recovered: found.filter(Boolean).length, lost });
+    this.#trace({ type: 'client.check', ...this.#store.crash() });
   }
 
   #commit(): void {
     for (const { client, arrivedTicks } of this.#held.splice(0, this.#rules.groupMax))
-      this.#store.submit(toBatch([[keyOf(client), 'one crab']]).bytes, 'full', () => {
-        this.#acknowledged++;
-        this.#trace({ type: 'client.answer', client, waitedTicks: this.#nowTicks - arrivedTicks });
-      });
+      this.#store.submit('full', () =>
+        this.#trace({ type: 'client.answer', client, waitedTicks: this.#nowTicks - arrivedTicks }),
+      );
     this.#store.commit(this.#nowTicks);
   }
 }

@@ -1,6 +1,7 @@
-// The pieces in which the disk figure draws a file's orders.
+// The pieces in which the disk figure draws a file's orders, and their trips.
 
-import type { FileState, Segment } from '../projections/files.ts';
+import type { EngineEvent } from '../../engine.ts';
+import type { FileState, FilesState, Segment } from '../projections/files.ts';
 
 /** Whatever remains of a damaged order is torn, and its part past the end of the file is lost. */
 export function piecesOf({ segments, size: fileBytes }: FileState): Segment[] {
@@ -14,4 +15,14 @@ export function piecesOf({ segments, size: fileBytes }: FileState): Segment[] {
     if (end >= fileBytes) pieces.push({ ...segment, ...rest, state: 'lost' });
     return pieces.filter((piece) => piece.size > 0);
   });
+}
+
+/** Returns the trips that an event causes, by the part names of FileLanes.svelte. */
+export function tripsOf(event: EngineEvent | undefined, before: FilesState, file?: FileState) {
+  if (event?.type === 'directory.durable') return [{ part: 'stored-name', from: 'cached-name' }];
+  const pieces = file ? piecesOf(file) : [];
+  if (event?.type === 'file.append') return [{ part: pieces.at(-1)?.id ?? '', from: 'program' }];
+  const { durableBytes = 0, size = 0 } = before.files[0] ?? {};
+  const unsynced = pieces.filter(({ offset }) => durableBytes <= offset && offset < size);
+  return unsynced.map(({ id }) => ({ part: id, from: `cached-${id}` }));
 }

@@ -15,37 +15,62 @@ type DiskPassage = Passage<DiskAction, FilesState, EngineEvent>;
 const NAME = { code: FILE_NAME };
 
 export function narrate(passage: DiskPassage): StepDrafts {
-  const stepAt = (type: EngineEvent['type'], focus: string, caption: CaptionSource) => {
+  const stepAt = (
+    type: EngineEvent['type'],
+    name: string,
+    focus: string,
+    caption: CaptionSource,
+  ) => {
     const at = passage.find(type);
-    return at && { at, focus, caption };
+    return at && { at, name, focus, caption };
   };
+  /** Adds the motion of a step whose event sends objects to their places. */
+  const moving = (phrase: string, step: ReturnType<typeof stepAt>) =>
+    step && { ...step, phrase, legs: [step.at], motionMs: 1800 };
   const { before } = passage;
+  const isAtRisk = unsyncedAppends(before).length > 0;
   switch (passage.action.do) {
     case 'append': {
       const letter = letterOf(before.appends);
       const caption = sentence`Order ${letter} is in the page cache, where it is readable but ${VOLATILE}.`;
-      return [stepAt('file.append', `box-${letter}`, caption)];
-    }
-    case 'sync':
       return [
-        stepAt('file.sync', 'memory', syncRequested(before)),
-        stepAt('file.durable', 'disk', syncConfirmed(passage.after)),
+        moving(
+          'The write only copies bytes to memory',
+          stepAt('file.append', 'Append', `box-${letter}`, caption),
+        ),
       ];
+    }
+    case 'sync': {
+      const request = stepAt('file.sync', 'Request', 'memory', syncRequested(before));
+      const stored = stepAt('file.durable', 'Sync', 'disk', syncConfirmed(passage.after));
+      return [
+        request && { ...request, isDetail: true },
+        isAtRisk ? moving('The sync stores the cached bytes', stored) : stored,
+      ];
+    }
     case 'sync-directory': {
       const caption = sentence`The name ${NAME} is ${DURABLE}, so the file will exist after a crash.`;
+      const stored = stepAt('directory.durable', 'Sync', 'name', caption);
       return [
-        stepAt('directory.durable', 'name', caption) ?? passage.stepAt('directory.sync', 'name'),
+        moving('The sync stores the name', stored) ?? passage.stepAt('directory.sync', 'name'),
       ];
     }
     case 'cut': {
       const caption = sentence`The power fails. Restart to see whether any ${VOLATILE} data reached the disk.`;
-      return [stepAt('power.cut', 'memory', caption)];
+      return [stepAt('power.cut', 'Power cut', 'memory', caption)];
     }
     case 'restart':
       return [
-        { caption: withoutPower(passage.before), focus: 'memory', code: 'power.cut' },
-        ordersStep(passage) ?? passage.stepAt('power.file', 'disk'),
+        {
+          name: 'Power cut',
+          phrase: 'The power cut erases the page cache',
+          caption: withoutPower(before),
+          focus: 'memory',
+          code: 'power.cut',
+        },
+        ordersStep(passage) ?? passage.stepAt('power.file', 'disk', 'Restart'),
         gapStep(passage) ?? {
+          name: 'Result',
           caption: survivors(passage),
           focus: 'name',
           code: hasVanished(passage) ? 'name' : 'size',
@@ -100,7 +125,8 @@ function ordersStep(passage: DiskPassage): StepDraft | undefined {
   const isTorn = unsynced.some((append) => fateOf(append) === 'torn');
   const definition = isTorn ? ' A torn write is one that only partly reached the disk.' : '';
   const caption = `This time, ${listText(clauses)}.${definition}`;
-  return { at: passage.end, code: at, focus: 'disk', caption };
+  const motion = { phrase: 'Unsynced orders may be torn or lost', legs: [at], motionMs: 3200 };
+  return { name: 'Restart', at: passage.end, code: at, focus: 'disk', caption, ...motion };
 }
 
 /** Describes the first sector that was lost although the file continues past it. */
@@ -112,7 +138,7 @@ function gapStep(passage: DiskPassage): StepDraft | undefined {
   );
   if (!gap) return undefined;
   const caption = `The file has ${end} bytes, but the ${gap.size} at offset ${gap.offset} never reached the disk. Reading them returns wrong data and no error.`;
-  return { caption, focus: 'disk', code: at };
+  return { name: 'Result', caption, focus: 'disk', code: at };
 }
 
 function hasVanished(passage: DiskPassage): boolean {

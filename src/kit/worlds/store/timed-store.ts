@@ -22,6 +22,8 @@ export const SYNC_TICKS = 20;
 /** The due time of an event that is not scheduled. */
 export const NEVER = Number.POSITIVE_INFINITY;
 
+export const orderKey = (nth: number): string => `order ${nth + 1}`;
+
 type Options = Omit<StoreOptions, 'files'> & { readonly trace: (event: EngineEvent) => void };
 
 export class TimedStore {
@@ -31,6 +33,8 @@ export class TimedStore {
   readonly #store: Store;
   readonly #syncTicks: number;
   readonly #writes = new WriteQueue(new Latencies());
+  /** Whether each order has been acknowledged. */
+  readonly #orders: boolean[] = [];
 
   /** Creates the store's first files, which are durable at time 0. */
   constructor(random: Random, syncTicks: number, options: Options) {
@@ -44,8 +48,14 @@ export class TimedStore {
     this.#syncTicks = syncTicks;
   }
 
-  /** Queues a write. `resolve` is called when the store acknowledges it. */
-  submit(payload: Uint8Array, sync: SyncMode, resolve: () => void): void {
+  /** Queues the next order. `onAcknowledged` is called when the store acknowledges it. */
+  submit(sync: SyncMode, onAcknowledged: () => void): void {
+    const nth = this.#orders.push(false) - 1;
+    const payload = new Batch().put(utf8(orderKey(nth)), utf8('one crab')).bytes;
+    const resolve = () => {
+      this.#orders[nth] = true;
+      onAcknowledged();
+    };
     const reject = (error: unknown) => {
       throw error;
     };
@@ -81,10 +91,15 @@ export class TimedStore {
     this.#beginSync(this.syncDoneTicks);
   }
 
-  /** Cuts the power, which loses all unsynced data, and returns the store that recovery opens. */
-  crash(): Store {
+  /** Cuts the power, which loses all unsynced data, and reads every order after the recovery. */
+  crash(): { readonly recovered: number; readonly lost: number } {
     this.#disk.powerCut();
-    return Store.open({ files: this.#disk.restart({ policy: 'lose-all' }) });
+    const store = Store.open({ files: this.#disk.restart({ policy: 'lose-all' }) });
+    const missing = this.#orders.filter((_, nth) => !store.get(utf8(orderKey(nth))));
+    return {
+      recovered: this.#orders.length - missing.length,
+      lost: missing.filter(Boolean).length,
+    };
   }
 
   /** Starts the oldest pending sync, if there is one. */

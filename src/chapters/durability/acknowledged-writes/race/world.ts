@@ -12,7 +12,6 @@
 import { type EngineEvent, Random, type SyncMode } from '../../../../kit/engine.ts';
 import type { Context, Cut } from '../../../../kit/play/scenario.ts';
 import { NEVER, SYNC_TICKS, TimedStore } from '../../../../kit/worlds/store/timed-store.ts';
-import { readText, toBatch } from '../../../../kit/worlds/store/world.ts';
 
 export const MODES: readonly SyncMode[] = ['none', 'normal', 'full'];
 export const RACE_TICKS = 225;
@@ -43,8 +42,6 @@ class Lane {
   readonly #trace: (event: RaceEvent) => void;
   /** The time at which each client's next order arrives. */
   readonly #arrivals = START_TICKS.map((ticks) => ticks + TRIP_TICKS);
-  readonly #acknowledged: string[] = [];
-  #orderCount = 0;
   #nowTicks = -1;
   #timerTicks = NEVER;
 
@@ -72,17 +69,12 @@ class Lane {
       this.#timerTicks = Math.min(this.#timerTicks, nowTicks + DELAY_TICKS);
   }
 
-  /** Cuts the power, opens a store on a copy of what is left, and reads each acknowledged order. */
   crash(): void {
-    const store = this.#store.crash();
-    const missing = this.#acknowledged.filter((key) => readText(store, key) === null);
-    this.#trace({ type: 'client.check', lost: missing.length });
+    this.#trace({ type: 'client.check', lost: this.#store.crash().lost });
   }
 
   #arrive(client: number): void {
-    const key = `order ${++this.#orderCount}`;
-    this.#store.submit(toBatch([[key, 'one crab']]).bytes, this.#mode, () => {
-      this.#acknowledged.push(key);
+    this.#store.submit(this.#mode, () => {
       this.#arrivals[client] = this.#nowTicks + 2 * TRIP_TICKS;
       this.#trace({ type: 'client.answer', client });
     });
