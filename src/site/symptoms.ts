@@ -34,8 +34,8 @@ const RUNS = {
   repeatedRow: after('sql/pagination#pagination', { do: 'next' }, { do: 'shift' }),
   syncPerWrite: after(
     'durability/group-commit#group-commit',
-    { do: 'rules', syncTicks: 20, groupMax: 64, waitTicks: 0, logBytes: 2 ** 20 },
-    { do: 'serve', clients: 24, everyTicks: 0, even: true, isImport: true },
+    { do: 'rules', groupMax: 64, waitTicks: 0, logBytes: 2 ** 20 },
+    { do: 'serve', clients: 24, everyTicks: 0, isImport: true },
   ),
   unshrunkFile: after('sql/vacuum#deleted-rows', { do: 'delete' }, { do: 'vacuum' }),
   oldVersions: after(

@@ -57,12 +57,22 @@ const drawn = $derived({
 {#snippet stage()}
   <div
     class="ui-stack"
+    style:position="relative"
     data-action={'{"do":"sync"}'}
     {@attach travel(() => player.leg?.progress, trips)}
   >
     <div style="width: 9rem; height: 2.75rem; margin-inline: auto" data-action={'{"do":"append"}'}>
       <Laptop name="Program" part="program" {call} stage="" />
     </div>
+    {#if event?.type === 'file.sync'}
+      <b
+        class="shape ui-cell"
+        data-part="request"
+        style="position: absolute; inset: auto 2rem 6rem auto"
+      >
+        sync
+      </b>
+    {/if}
     <FileLanes
       state={drawn}
       capacityBytes={FILE_BYTES_MAX}

@@ -5,7 +5,7 @@ import { easeSinInOut, interpolateArray } from 'd3';
 import type { Snippet } from 'svelte';
 import type { AnyPlayer } from '../play/player.svelte.ts';
 import { plural } from '../ui/format.ts';
-import { orderKey } from '../worlds/store/timed-store.ts';
+import { orderKey, SYNC_TICKS } from '../worlds/store/timed-store.ts';
 import { hueOf } from './lsm/layout.ts';
 import Medium from './Medium.svelte';
 import { ramp } from './ramp.ts';
@@ -18,8 +18,8 @@ interface Props {
   /** The size of a tile and the left edge of the page cache, in percent. */
   size: readonly [width: number, height: number];
   cacheX: number;
-  /** The time during which the sync in flight runs. */
-  syncSpan: readonly number[] | undefined;
+  /** The time at which the sync in flight began. */
+  syncTicks: number | null;
   isOff: boolean;
   diskNote: string;
   /** The line above the lane. */
@@ -27,7 +27,7 @@ interface Props {
   /** Further objects, which lie under the tiles. */
   children: Snippet;
 }
-let { player, name, tiles, size, cacheX, syncSpan, isOff, diskNote, heading, children }: Props =
+let { player, name, tiles, size, cacheX, syncTicks, isOff, diskNote, heading, children }: Props =
   $props();
 
 function explain(): void {
@@ -50,8 +50,8 @@ function explain(): void {
   <span></span>
   <Medium kind="memory" name="Page cache" note="not synced" {isOff} part="cache" />
   <Medium kind="disk" note={diskNote}><div class="log-tape"></div></Medium>
-  {#if syncSpan && !isOff}
-    <i class="progress" style:scale="{ramp(player.nowTicks, syncSpan)} 1"></i>
+  {#if syncTicks !== null && !isOff}
+    <i class="progress" style:scale="{ramp(player.nowTicks - syncTicks, [0, SYNC_TICKS])} 1"></i>
   {/if}
   <div class="objects" aria-hidden="true">
     {#each { length: 3 }, client (client)}
@@ -166,7 +166,7 @@ button {
 }
 
 @container figure (width < 30rem) {
-  .lane :global(svg) {
+  .lane :global(:is(svg, .lost .ui-note)) {
     display: none;
   }
 }

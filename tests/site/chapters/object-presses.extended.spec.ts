@@ -48,6 +48,8 @@ const PAGES: Record<string, string> = {
 const ACTIONS: readonly (readonly [string, string, object])[] = [
   ['memory/key-value-store', '[data-part="key-eve"]', { do: 'get', key: 'eve' }],
   ['memory/order', '[data-part="key-kim"]', { do: 'get', key: 'kim' }],
+  ['durability/files-sync-crash', '[data-part="program"]', { do: 'append' }],
+  ['durability/files-sync-crash', '[data-part~="box-C"]', { do: 'sync' }],
   ['tree/block-cache', '.disk > :nth-child(6)', { do: 'get', key: 'order 010' }],
   ['tree/block-cache', '.block > [data-action*="040"]', { do: 'get', key: 'order 040' }],
   ['tree/pages', '[data-part="key-63"]', { do: 'find', key: 63 }],

@@ -15,9 +15,9 @@ test('durability/group-commit: the disk is busy for as long as the sentence says
   const frames = framesOf(groupCommit, (player) => player.actInstead(loadUnder({}, {})));
   const busy = frames.filter(({ step }) => step === 2);
   expect(busy[0]?.sentence).toMatchInlineSnapshot(
-    `"While the disk is busy with a sync, 4 more writes wait in a queue."`,
+    `"While the disk is busy with that sync, the queue grows to 4 writes."`,
   );
-  expect(new Set(busy.map(({ state }) => state.syncs.at(-1)?.doneTicks))).toEqual(
+  expect(new Set(busy.map(({ state }) => state.lanes[1].syncs.at(-1)?.doneTicks))).toEqual(
     new Set([NOT_YET]),
   );
 });

@@ -39,7 +39,7 @@ test('every link opens on the cause', { tags: 'extended' }, async () => {
       "queryLoop in sql/joins: The loop took 101 round trips, and the page waited for 202 ms. Now load the same page with a join.",
       "deepOffset in sql/pagination: For page 1,000, OFFSET read 3,000 keys, including every earlier page. The cursor read only 3.",
       "repeatedRow in sql/pagination: OFFSET returned order 13 twice, because the insert shifted the positions. The cursor continues from a key, which does not move.",
-      "syncPerWrite in durability/group-commit: The client commits each row separately, so 24 rows wait for 24 syncs, and the import takes 48.0 ms.",
+      "syncPerWrite in durability/group-commit: Committed separately, 24 rows wait for 24 syncs and take 48.0 ms. Together, they need 1 sync and 2.0 ms.",
       "unshrunkFile in sql/vacuum: VACUUM removes 900 dead versions, but the file still has 125 pages, because its last page is in use.",
       "oldVersions in sql/vacuum: VACUUM removes 0 dead versions and has to keep 1,000, because they were replaced after the open transaction 668 started.",
       "growingLog in transactions/mvcc: No checkpoint can pass the reader, so the log cannot restart, and the file grows to 14 pages.",

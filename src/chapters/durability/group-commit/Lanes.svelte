@@ -3,6 +3,7 @@
 import SyncLane from '../../../kit/draw/SyncLane.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { cssPercent } from '../../../kit/ui/format.ts';
+import { SYNC_TICKS } from '../../../kit/worlds/store/timed-store.ts';
 import { P99_TICKS_MAX, SYNCS_MAX } from './check.ts';
 import { CACHE_X, gridOf, logOf, pendingOf } from './layout.ts';
 import { longestWait, syncsDone } from './projection.ts';
@@ -16,7 +17,7 @@ interface Props {
 }
 let { player, showsLimits = false }: Props = $props();
 
-const { rules, lanes, isOff } = $derived(player.state);
+const { lanes, isOff } = $derived(player.state);
 const { load } = $derived(settingsIn(player.run.history.actions));
 const final = $derived(player.stateAt(player.length).lanes);
 const grid = $derived(gridOf(Math.max(load.clients, final[0].clients.length)));
@@ -37,27 +38,25 @@ const names = $derived(
       {player}
       {isOff}
       name={names[node]!}
-      tiles={[...log.tiles, ...pendingOf(lane, final[node]!, log.tiles.length, grid, isOff)]}
+      tiles={[...log.tiles, ...pendingOf(lane, final[node]!, log.tiles.length, grid)]}
       size={grid.size}
       cacheX={CACHE_X}
-      syncSpan={syncs < lane.syncs.length
-        ? [lane.syncTicks, lane.syncTicks + rules.syncTicks]
-        : undefined}
+      syncTicks={syncs < lane.syncs.length ? lane.syncTicks : null}
       diskNote="a box per sync"
     >
       {#snippet heading()}
         <strong>{names[node]}</strong>
-        <span>
+        <span style:min-width="4.5rem">
           <b>{syncs}</b>
           {syncs === 1 ? 'sync' : 'syncs'}
           {hasLimits ? `(limit ${SYNCS_MAX})` : ''}
         </span>
-        <span class="wait">
+        <span style:flex="1 0 18rem">
           {#if lane.check}
             <b>{lane.check.recovered}</b> recovered, <b>{lane.check.lost}</b> acknowledged writes lost
           {:else}
             {showsLimits ? 'p99' : load.isImport ? 'import time' : 'longest wait'}
-            <i style:width={cssPercent(waitTicks, 2 * grid.writes * rules.syncTicks)}></i>
+            <i style:width={cssPercent(waitTicks, 2 * grid.writes * SYNC_TICKS)}></i>
             <b>{msText(waitTicks)}</b>
             {hasLimits ? `(limit ${msText(P99_TICKS_MAX)})` : ''}
           {/if}
@@ -83,7 +82,7 @@ const names = $derived(
   display: grid;
   grid-template-rows: repeat(2, minmax(0, 1fr));
   gap: var(--space-2);
-  height: min(20rem, 100svh - 22.5rem, var(--stage-room, 100rem) - 1rem);
+  height: min(19.25rem, var(--stage-room, 100rem) - 1rem);
 }
 
 strong {
@@ -91,15 +90,7 @@ strong {
   font-size: var(--text-ui);
 }
 
-span {
-  min-width: 4.5rem;
-}
-
-.wait {
-  flex: 1 0 18rem;
-}
-
-.wait i {
+span i {
   display: inline-block;
   max-width: 50%;
   height: 0.7rem;

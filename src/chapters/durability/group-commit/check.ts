@@ -15,8 +15,7 @@ function isTask({ history }: HistoryResult<GroupAction, GroupState, GroupEvent>)
   const [rules, load, ...rest] = history.actions;
   const [taskRules, taskLoad] = meetP99.script;
   if (rules?.do !== 'rules' || taskRules?.do !== 'rules' || rest.length > 0) return false;
-  const sameDisk = rules.syncTicks === taskRules.syncTicks && rules.logBytes === taskRules.logBytes;
-  return sameDisk && JSON.stringify(load) === JSON.stringify(taskLoad);
+  return rules.logBytes === taskRules.logBytes && JSON.stringify(load) === JSON.stringify(taskLoad);
 }
 
 export function meetsP99(result: HistoryResult<GroupAction, GroupState, GroupEvent>): Verdict {

@@ -1,5 +1,5 @@
-// The places of a lane's writes. The queue winds back from its exit. The page cache and the log fill row
-// by row, and the log has a frame around the writes of each sync.
+// The places of a lane's writes. The queue winds back from its exit. The page cache and the log fill
+// row by row, and the log has a frame around the writes of each sync.
 
 import {
   clientAt,
@@ -17,11 +17,7 @@ const LOG_WIDTH = 33.6;
 const BOX_WIDTH = 25.2;
 
 /** The part of a sync that lies in one row of the log. */
-interface Frame {
-  readonly part: string | undefined;
-  readonly at: Point;
-  length: number;
-}
+type Frame = { readonly part: string | undefined; readonly at: Point; length: number };
 
 /** Returns a grid on which the queue or the page cache can hold all of the writes. */
 export function gridOf(writes: number) {
@@ -48,7 +44,7 @@ export function gridOf(writes: number) {
 }
 type Grid = ReturnType<typeof gridOf>;
 
-/** Lays out the completed syncs. A sync starts a new row if that keeps it whole and leaves enough room. */
+/** Lays out the completed syncs. If there is room, a sync starts a new row to stay whole. */
 export function logOf(lane: LaneState, grid: Grid): { tiles: Tile[]; frames: Frame[] } {
   const columns = 2 * grid.rows;
   const tiles: Tile[] = [];
@@ -72,32 +68,18 @@ export function logOf(lane: LaneState, grid: Grid): { tiles: Tile[]; frames: Fra
   return { tiles, frames };
 }
 
-/**
- * Lays out the writes that follow the `durable` ones: those in the page cache, those in the queue,
- * and those that are on their way and arrive in `final`, the lane's last state.
- */
-export function pendingOf(
-  lane: LaneState,
-  final: LaneState,
-  durable: number,
-  grid: Grid,
-  isOff: boolean,
-): Tile[] {
+/** Lays out the writes after the `durable` ones. `final`, the last state, has those on their way. */
+export function pendingOf(lane: LaneState, final: LaneState, durable: number, grid: Grid): Tile[] {
   const head = lane.clients.length - waitingCount(lane);
   const last = lane.clients[head - 1];
   const [commitTicks, taken] = last ? [last.appendedTicks, sizeOf(lane, last.group)] : [0, 0];
-  const record = isOff ? 'lost' : 'volatile';
-  return (isOff ? lane : final).clients.slice(durable).map(({ arrivedTicks }, place): Tile => {
+  const record = lane.check ? 'lost' : 'volatile';
+  return final.clients.slice(durable).map(({ arrivedTicks }, place): Tile => {
     const nth = durable + place;
     if (nth < head || arrivedTicks < commitTicks) {
       const to = nth < head ? grid.inCache(place) : grid.inQueue(nth - head);
-      return {
-        nth,
-        record,
-        from: grid.inQueue(Math.max(nth - head + taken, 0)),
-        to,
-        span: tripFrom(commitTicks),
-      };
+      const from = grid.inQueue(Math.max(nth - head + taken, 0));
+      return { nth, record, from, to, span: tripFrom(commitTicks) };
     }
     // A write heads for the place that it will have when it arrives.
     const ahead = final.clients.findIndex(

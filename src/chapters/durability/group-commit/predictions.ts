@@ -3,13 +3,14 @@
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
+import { SYNC_TICKS } from '../../../kit/worlds/store/timed-store.ts';
 import { longestWait } from './projection.ts';
 import { groupCommit, LOADS, loadUnder } from './scenario.ts';
-import { GROUPED, RULES } from './world.ts';
+import { GROUPED } from './world.ts';
 
 const { history, state } = resultOfRun(groupCommit, loadUnder({}, LOADS[2]));
 /** The longest latency, as a multiple of the sync time. */
-const syncs = longestWait(state.lanes[GROUPED]) / RULES.syncTicks;
+const syncs = longestWait(state.lanes[GROUPED]) / SYNC_TICKS;
 
 export const moreClients: PredictionDeclaration = {
   id: 'group-commit/alone',

@@ -5,6 +5,7 @@ import { DURABLE } from '../../../kit/play/concepts.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
 import { sentence } from '../../../kit/play/sentence.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { SYNC_TICKS } from '../../../kit/worlds/store/timed-store.ts';
 import { type GroupState, NO_GROUPS, projectGroups } from './projection.ts';
 import { LANE_NAMES, narrate, progressIn } from './story.ts';
 import {
@@ -18,13 +19,13 @@ import {
 } from './world.ts';
 
 const CLIENTS_MAX = 400;
-export const LOAD: Load = { clients: 24, everyTicks: 6, even: false };
+export const LOAD: Load = { clients: 24, everyTicks: 6 };
 
 /** The loads that the opening figure offers. More clients also arrive more often. */
 export const LOADS: readonly Load[] = [
   LOAD,
-  { clients: 100, everyTicks: 2, even: false },
-  { clients: CLIENTS_MAX, everyTicks: 1, even: false },
+  { clients: 100, everyTicks: 2 },
+  { clients: CLIENTS_MAX, everyTicks: 1 },
 ];
 
 /** Returns the actions that run one load under the given rules. Omitted fields use the defaults. */
@@ -51,9 +52,8 @@ export const groupCommit = defineScenario<GroupWorld, GroupAction, GroupState, G
   script: [{ do: 'rules', ...RULES }],
   actions: {
     rules: {
-      label: ({ syncTicks }) => `A disk with syncs of ${msText(syncTicks)}`,
+      label: ({ groupMax }) => `Groups of up to ${groupMax}`,
       fields: {
-        syncTicks: integer(1, 1000),
         groupMax: integer(1, CLIENTS_MAX),
         waitTicks: integer(0, 1000),
         logBytes: integer(256, RULES.logBytes),
@@ -65,7 +65,6 @@ export const groupCommit = defineScenario<GroupWorld, GroupAction, GroupState, G
       fields: {
         clients: integer(1, CLIENTS_MAX),
         everyTicks: integer(0, 1000),
-        even: boolean,
         isImport: optional(boolean),
       },
     },
@@ -82,13 +81,12 @@ export const groupCommit = defineScenario<GroupWorld, GroupAction, GroupState, G
   project: projectGroups,
 
   opening: 'Both stores are open, and their disks are idle.',
-  prompt: `Two stores will receive the same writes, and a sync takes ${msText(RULES.syncTicks)}. Start the race, and cut the power whenever you like.`,
+  prompt: `Two stores will receive the same writes, and a sync takes ${msText(SYNC_TICKS)}. Start the race, and cut the power whenever you like.`,
   narrate,
   systemOf: ({ event, node }) =>
     /^(race\.|power\.|client\.rules)/.test(event.type) ? undefined : LANE_NAMES[node],
   events: {
-    'client.rules': ({ syncTicks }) =>
-      `Each store has a disk whose syncs take ${msText(syncTicks)}.`,
+    'client.rules': () => `Each store has a disk whose syncs take ${msText(SYNC_TICKS)}.`,
     'client.arrive': ({ client }) => `Write ${client} joins the queue.`,
     'client.check': ({ recovered }) => `Recovery finds ${plural(recovered, 'write')}.`,
     'race.time': (_, { state }) => progressIn(state),

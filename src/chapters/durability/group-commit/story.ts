@@ -16,7 +16,7 @@ import { GROUPED, type GroupAction, type GroupEvent, type Load, msText, RULES } 
 type GroupPassage = Passage<GroupAction, GroupState, GroupEvent>;
 type Entry = Recorded<GroupEvent> | undefined;
 /** A step whose sentence describes the state at its end. It has no end if the power fails first. */
-type Phase = Omit<StepDraft, 'caption'> & { until: Entry; describe(state: GroupState): string };
+type Phase = Omit<StepDraft, 'caption'> & { until: Entry; describe?(state: GroupState): string };
 
 export const LANE_NAMES = ['one sync each', 'group commit'];
 
@@ -25,12 +25,12 @@ export function narrate(passage: GroupPassage): StepDrafts {
   if (action.do === 'rules') return [passage.stepAt('client.rules', 'disk')];
   if (action.do === 'cut') return passage.entries.length > 0 ? [losses(after)] : [];
   const isComplete = after.lanes.every((lane) => acknowledgedCount(lane) >= action.clients);
+  const result = isComplete ? totals(after, action) : progressIn(after);
   const steps: StepDraft[] = [];
   let reached = passage.first;
-  for (const { until, describe, ...step } of phasesOf(passage, action)) {
+  for (const { until, describe = progressIn, ...step } of phasesOf(passage, action)) {
     const end = until ? until.index + 1 : passage.end;
     if (end <= reached) continue;
-    const result = isComplete ? totals(after, action) : progressIn(after);
     const caption = until && end < passage.end ? describe(passage.stateAfter(until)) : result;
     steps.push({ ...step, caption, until: end, isContinuous: true });
     reached = end;
@@ -44,20 +44,16 @@ function phasesOf(passage: GroupPassage, { clients, isImport }: Load): Phase[] {
   const restAfter = (entry: Entry) =>
     entry && passage.find('race.time', ({ index }) => index > entry.index);
   const { rules, lanes } = passage.after;
-  const [commits, synced, answers] = [
-    own('store.write.begin'),
-    own('store.write.acknowledge'),
-    own('client.answer'),
-  ];
+  const [commits, synced] = [own('store.write.begin'), own('store.write.acknowledge')];
+  const lastAnswer = own('client.answer')[clients - 1];
+  const isLimited = rules.groupMax < RULES.groupMax;
   const isRotated = lanes[GROUPED].syncs.some(({ hasWrites }) => !hasWrites);
   const phases: Phase[] = [
     {
       name: 'Sync',
-      phrase: rules.waitTicks
-        ? 'The commit delay collects more writes'
-        : 'Each store starts its first sync',
+      phrase: 'Each store starts its first sync',
       describe: () =>
-        'Each square is a write. A store appends it to the log in the page cache, and must sync it before it responds.',
+        'Each square is a write. It waits in the page cache until a sync, shown as a blue bar, has stored it on the disk.',
       from: passage.find('client.arrive'),
       until: restAfter(commits[0]),
       motionMs: 2200,
@@ -78,10 +74,9 @@ function phasesOf(passage: GroupPassage, { clients, isImport }: Load): Phase[] {
     },
     {
       name: 'Share',
-      phrase:
-        rules.groupMax > 1
-          ? 'With group commit, they share one sync'
-          : 'The next sync serves one write',
+      phrase: isLimited
+        ? 'Both stores run their next sync'
+        : 'With group commit, they share one sync',
       describe: ({ lanes }) =>
         `With group commit, the second sync stores ${plural(sizeOf(lanes[GROUPED], 1), 'write')}. Without it, a sync stores only 1.`,
       until: restAfter(synced[1]),
@@ -91,24 +86,15 @@ function phasesOf(passage: GroupPassage, { clients, isImport }: Load): Phase[] {
     },
     {
       name: 'Race',
-      phrase:
-        rules.groupMax < RULES.groupMax
-          ? 'Each sync serves a limited group'
-          : 'Group commit takes the whole queue',
-      describe: progressIn,
-      until: restAfter(answers[clients - 1]),
+      phrase: isLimited ? 'Each group has a limited size' : 'Group commit takes the whole queue',
+      until: restAfter(lastAnswer),
       motionMs: 3800,
       focus: isRotated ? 'empty-sync' : 'queue',
-      code: isRotated
-        ? 'rotate'
-        : answers[0]
-          ? { name: 'acknowledge', at: answers.at(-1) }
-          : 'waiting',
+      code: isRotated ? 'rotate' : lastAnswer ? { name: 'acknowledge', at: lastAnswer } : 'waiting',
     },
     {
       name: 'Finish',
-      phrase: 'Without group commit, writes still wait',
-      describe: progressIn,
+      phrase: 'The remaining writes wait for their syncs',
       until: undefined,
       motionMs: 3000,
       focus: 'totals',

@@ -3,7 +3,7 @@
 //
 //     clients ──> WriteQueue ──> Store.writeGroup ──> log
 //        ^                                         | sync
-//        └── acknowledged <── onDurable <── disk: one sync at a time, `syncTicks` each
+//        └── acknowledged <── onDurable <── disk: one sync at a time, SYNC_TICKS each
 //
 // `TimedStore` has the queue, the store and the disk. This file adds the clients, and forms groups.
 //
@@ -19,7 +19,7 @@
 import { TRAVEL_TICKS } from '../../../kit/draw/sync-lane.ts';
 import { type EngineEvent, Random } from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
-import { NEVER, SYNC_TICKS, TimedStore } from '../../../kit/worlds/store/timed-store.ts';
+import { NEVER, TimedStore } from '../../../kit/worlds/store/timed-store.ts';
 
 /** The lane of the store that follows the rules. */
 export const GROUPED = 1;
@@ -30,7 +30,6 @@ export function msText(ticks: number): string {
 }
 
 export interface Rules {
-  readonly syncTicks: number;
   readonly groupMax: number;
   readonly waitTicks: number;
   /** The size at which the log is rotated. */
@@ -38,20 +37,13 @@ export interface Rules {
 }
 
 /** The default rules, with a log that is too large to rotate. */
-export const RULES: Rules = {
-  syncTicks: SYNC_TICKS,
-  groupMax: 64,
-  waitTicks: 0,
-  logBytes: 1 << 20,
-};
+export const RULES: Rules = { groupMax: 64, waitTicks: 0, logBytes: 1 << 20 };
 
 /** A stream of clients that each make one write. */
 export interface Load {
   readonly clients: number;
   /** The mean time between arrivals. With 0, all clients arrive at once. */
   readonly everyTicks: number;
-  /** Spaces arrivals exactly `everyTicks` apart instead of randomly. */
-  readonly even: boolean;
   /** Presents the writes as the rows of a single client. */
   readonly isImport?: boolean;
 }
@@ -80,10 +72,10 @@ class Lane {
   #nowTicks = 0;
   #clients = 0;
 
-  constructor(rules: Rules, random: Random, { seed, trace }: Context<GroupEvent>) {
+  constructor(rules: Rules, { seed, trace }: Context<GroupEvent>) {
     this.#rules = rules;
     this.#trace = trace;
-    this.#store = new TimedStore(random, rules.syncTicks, {
+    this.#store = new TimedStore({
       seed,
       logBytes: rules.logBytes,
       trace: (event) => this.#isTraced && trace(event),
@@ -153,12 +145,9 @@ export class GroupWorld {
   }
 
   /** Starts over with new disks and stores. */
-  #start({ syncTicks, groupMax, waitTicks, logBytes }: Rules): void {
-    const rules = { syncTicks, groupMax, waitTicks, logBytes };
-    const random = this.#random.fork('disk');
-    this.#lanes = [{ ...RULES, syncTicks, groupMax: 1 }, rules].map(
-      (own) => new Lane(own, random, this.#context),
-    );
+  #start({ groupMax, waitTicks, logBytes }: Rules): void {
+    const rules = { groupMax, waitTicks, logBytes };
+    this.#lanes = [{ ...RULES, groupMax: 1 }, rules].map((own) => new Lane(own, this.#context));
     this.#context.trace({ type: 'client.rules', ...rules });
   }
 
@@ -190,12 +179,9 @@ export class GroupWorld {
     }
   }
 
-  #arrivalsOf({ clients, everyTicks, even }: Load): number[] {
+  #arrivalsOf({ clients, everyTicks }: Load): number[] {
     let at = this.#nowTicks + TRAVEL_TICKS;
-    return Array.from({ length: clients }, () => {
-      at += even ? everyTicks : this.#gapTicks(everyTicks);
-      return at;
-    });
+    return Array.from({ length: clients }, () => (at += this.#gapTicks(everyTicks)));
   }
 
   /** Draws a geometrically distributed gap, because clients arrive independently. */

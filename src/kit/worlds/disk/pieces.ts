@@ -19,10 +19,10 @@ export function piecesOf({ segments, size: fileBytes }: FileState): Segment[] {
 
 /** Returns the trips that an event causes, by the part names of FileLanes.svelte. */
 export function tripsOf(event: EngineEvent | undefined, before: FilesState, file?: FileState) {
+  if (event?.type === 'file.sync') return [{ part: 'request', from: 'program' }];
   if (event?.type === 'directory.durable') return [{ part: 'stored-name', from: 'cached-name' }];
-  const pieces = file ? piecesOf(file) : [];
+  const pieces = file ? piecesOf(file).filter(({ state }) => state !== 'lost') : [];
   if (event?.type === 'file.append') return [{ part: pieces.at(-1)?.id ?? '', from: 'program' }];
-  const { durableBytes = 0, size = 0 } = before.files[0] ?? {};
-  const unsynced = pieces.filter(({ offset }) => durableBytes <= offset && offset < size);
+  const unsynced = pieces.filter(({ offset }) => offset >= (before.files[0]?.durableBytes ?? 0));
   return unsynced.map(({ id }) => ({ part: id, from: `cached-${id}` }));
 }

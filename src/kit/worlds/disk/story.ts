@@ -1,7 +1,7 @@
 // The narration of the disk figure.
 
 import type { EngineEvent } from '../../engine.ts';
-import type { Caption, CaptionSource } from '../../play/caption.ts';
+import type { Caption } from '../../play/caption.ts';
 import { DURABLE, VOLATILE } from '../../play/concepts.ts';
 import { sentence } from '../../play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../play/steps.ts';
@@ -15,49 +15,37 @@ type DiskPassage = Passage<DiskAction, FilesState, EngineEvent>;
 const NAME = { code: FILE_NAME };
 
 export function narrate(passage: DiskPassage): StepDrafts {
-  const stepAt = (
-    type: EngineEvent['type'],
-    name: string,
-    focus: string,
-    caption: CaptionSource,
-  ) => {
+  /** With a phrase, the step's event sends objects to their places. */
+  const stepAt = (type: EngineEvent['type'], draft: StepDraft): StepDraft | undefined => {
     const at = passage.find(type);
-    return at && { at, name, focus, caption };
+    return at && { at, ...draft, ...(draft.phrase && { legs: [at], motionMs: 1800 }) };
   };
-  /** Adds the motion of a step whose event sends objects to their places. */
-  const moving = (phrase: string, step: ReturnType<typeof stepAt>) =>
-    step && { ...step, phrase, legs: [step.at], motionMs: 1800 };
   const { before } = passage;
-  const isAtRisk = unsyncedAppends(before).length > 0;
   switch (passage.action.do) {
     case 'append': {
       const letter = letterOf(before.appends);
       const caption = sentence`Order ${letter} is in the page cache, where it is readable but ${VOLATILE}.`;
-      return [
-        moving(
-          'The write only copies bytes to memory',
-          stepAt('file.append', 'Append', `box-${letter}`, caption),
-        ),
-      ];
+      const phrase = 'The write only copies bytes to memory';
+      return [stepAt('file.append', { name: 'Append', phrase, focus: `box-${letter}`, caption })];
     }
     case 'sync': {
-      const request = stepAt('file.sync', 'Request', 'memory', syncRequested(before));
-      const stored = stepAt('file.durable', 'Sync', 'disk', syncConfirmed(passage.after));
+      const phrase =
+        unsyncedAppends(before).length > 0 ? 'The sync stores the cached bytes' : undefined;
+      const request = { name: 'Request', phrase: 'The program waits for the disk' };
+      const caption = syncConfirmed(passage.after);
       return [
-        request && { ...request, isDetail: true },
-        isAtRisk ? moving('The sync stores the cached bytes', stored) : stored,
+        stepAt('file.sync', { ...request, focus: 'memory', caption: syncRequested(before) }),
+        stepAt('file.durable', { name: 'Sync', phrase, focus: 'disk', caption }),
       ];
     }
     case 'sync-directory': {
       const caption = sentence`The name ${NAME} is ${DURABLE}, so the file will exist after a crash.`;
-      const stored = stepAt('directory.durable', 'Sync', 'name', caption);
-      return [
-        moving('The sync stores the name', stored) ?? passage.stepAt('directory.sync', 'name'),
-      ];
+      const stored = { name: 'Sync', phrase: 'The sync stores the name', focus: 'name', caption };
+      return [stepAt('directory.durable', stored) ?? passage.stepAt('directory.sync', 'name')];
     }
     case 'cut': {
       const caption = sentence`The power fails. Restart to see whether any ${VOLATILE} data reached the disk.`;
-      return [stepAt('power.cut', 'Power cut', 'memory', caption)];
+      return [stepAt('power.cut', { name: 'Power cut', focus: 'memory', caption })];
     }
     case 'restart':
       return [
@@ -125,8 +113,9 @@ function ordersStep(passage: DiskPassage): StepDraft | undefined {
   const isTorn = unsynced.some((append) => fateOf(append) === 'torn');
   const definition = isTorn ? ' A torn write is one that only partly reached the disk.' : '';
   const caption = `This time, ${listText(clauses)}.${definition}`;
-  const motion = { phrase: 'Unsynced orders may be torn or lost', legs: [at], motionMs: 3200 };
-  return { name: 'Restart', at: passage.end, code: at, focus: 'disk', caption, ...motion };
+  const motion = { phrase: 'Some unsynced bytes had reached the disk', legs: [at], motionMs: 3000 };
+  const step = { name: 'Restart', at: passage.end, code: at, focus: 'disk', caption };
+  return unsynced.every((append) => fateOf(append) === 'lost') ? step : { ...step, ...motion };
 }
 
 /** Describes the first sector that was lost although the file continues past it. */

@@ -9,7 +9,6 @@ import {
   type EngineEvent,
   FaultyFiles,
   Latencies,
-  type Random,
   Store,
   type StoreOptions,
   type SyncMode,
@@ -31,21 +30,19 @@ export class TimedStore {
   syncDoneTicks = NEVER;
   readonly #disk: FaultyFiles;
   readonly #store: Store;
-  readonly #syncTicks: number;
   readonly #writes = new WriteQueue(new Latencies());
   /** Whether each order has been acknowledged. */
   readonly #orders: boolean[] = [];
 
   /** Creates the store's first files, which are durable at time 0. */
-  constructor(random: Random, syncTicks: number, options: Options) {
+  constructor(options: Options) {
     const { trace } = options;
-    this.#disk = new FaultyFiles({ random, durability: 'manual', trace });
+    this.#disk = new FaultyFiles({ durability: 'manual', trace });
     const store = Store.open({ ...options, files: tracedFiles(this.#disk, trace) });
     store.write(new Batch().put(utf8('shop'), utf8('open')), 'full');
     while (this.#disk.syncsPending > 0) this.#disk.completeSync();
     store.onDurable = () => this.#writes.durable(store.durableSequence, undefined);
     this.#store = store;
-    this.#syncTicks = syncTicks;
   }
 
   /** Queues the next order. `onAcknowledged` is called when the store acknowledges it. */
@@ -104,6 +101,6 @@ export class TimedStore {
 
   /** Starts the oldest pending sync, if there is one. */
   #beginSync(nowTicks: number): void {
-    this.syncDoneTicks = this.#disk.syncsPending > 0 ? nowTicks + this.#syncTicks : NEVER;
+    this.syncDoneTicks = this.#disk.syncsPending > 0 ? nowTicks + SYNC_TICKS : NEVER;
   }
 }

@@ -122,8 +122,8 @@ export const durability: readonly Term[] = [
     see: {
       figure: 'group-commit',
       actions: [
-        { do: 'rules', syncTicks: 20, groupMax: 64, waitTicks: 0, logBytes: 1_048_576 },
-        { do: 'serve', clients: 24, everyTicks: 6, even: false },
+        { do: 'rules', groupMax: 64, waitTicks: 0, logBytes: 1_048_576 },
+        { do: 'serve', clients: 24, everyTicks: 6 },
       ],
     },
   },
@@ -142,8 +142,8 @@ export const durability: readonly Term[] = [
     see: {
       figure: 'group-commit',
       actions: [
-        { do: 'rules', syncTicks: 20, groupMax: 64, waitTicks: 0, logBytes: 512 },
-        { do: 'serve', clients: 24, everyTicks: 6, even: false },
+        { do: 'rules', groupMax: 64, waitTicks: 0, logBytes: 512 },
+        { do: 'serve', clients: 24, everyTicks: 6 },
       ],
     },
     markedIn: [],

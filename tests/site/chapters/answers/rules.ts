@@ -32,8 +32,8 @@ export const p99 = answers<readonly GroupAction[]>({
     'groups alone': [under({ groupMax: 64 }), 'you may use at most'],
     'too patient': [under({ groupMax: 64, waitTicks: 80 }), 'the p99 must be at most'],
     'groups of two': [under({ groupMax: 2, waitTicks: 40 }), 'However, '],
-    'a quicker disk': [
-      under({ groupMax: 8, waitTicks: 40, syncTicks: 2 }),
+    'a smaller log': [
+      under({ groupMax: 8, waitTicks: 40, logBytes: 4096 }),
       'The disk or the workload differs from the exercise.',
     ],
     'fewer clients': [

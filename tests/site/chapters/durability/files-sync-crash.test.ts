@@ -4,13 +4,16 @@ import {
   CUT,
   RESTART_WITH_GAP,
 } from '../../../../src/chapters/durability/files-sync-crash/predictions.ts';
+import { layoutLanes } from '../../../../src/kit/draw/file-lanes.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { cutAndRestart } from '../../../../src/kit/play/crash.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { SOLUTION } from '../../../../src/kit/worlds/disk/check.ts';
-import { piecesOf } from '../../../../src/kit/worlds/disk/pieces.ts';
+import { piecesOf, tripsOf } from '../../../../src/kit/worlds/disk/pieces.ts';
 import { disk } from '../../../../src/kit/worlds/disk/scenario.ts';
+import { RECORD_BYTES } from '../../../../src/kit/worlds/disk/world.ts';
+import { bytesOf } from '../../../../src/kit/worlds/projections/files.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 describe('the figure of one file on one disk', () => {
@@ -46,6 +49,40 @@ describe('the figure of one file on one disk', () => {
     const { state } = resultOfRun(disk, [...disk.script, CUT, RESTART_WITH_GAP]);
     const pieces = state.files.flatMap(piecesOf).map(({ state }) => state);
     expect(pieces).toEqual(['durable', 'durable', 'lost', 'torn', 'durable']);
+  });
+
+  test('a power cut at any event keeps every byte that is drawn on the disk', () => {
+    const actions = [{ do: 'append' }, { do: 'sync' }, ...disk.script, { do: 'sync' }] as const;
+    const { entries, spans } = run(disk, { ...scriptOf(disk), actions });
+    for (const [nth, { first, end }] of spans.entries())
+      for (let after = 1; after <= end - first; after++) {
+        const shown = entries.slice(0, first + after).reduce(disk.project, disk.initial);
+        const [lane] = layoutLanes(shown, 0, () => '').lanes;
+        const orders = lane?.boxes.filter(({ concept }) => concept === 'durable').length ?? 0;
+        const promised = lane?.nameConcept === 'durable' ? orders * RECORD_BYTES : 0;
+        for (const luck of ['worst', 'any', 'gap'] as const) {
+          const crash = [
+            { ...CUT, after },
+            { do: 'restart', luck },
+          ] as const;
+          const history = { ...scriptOf(disk), actions: [...actions.slice(0, nth + 1), ...crash] };
+          const { files } = checkRewind(disk, history).entries.reduce(disk.project, disk.initial);
+          const bytes = bytesOf(files[0]!);
+          expect(bytes.slice(0, promised)).toEqual(bytesOf(shown.files[0]!).slice(0, promised));
+          if (luck === 'worst') expect(bytes).toHaveLength(promised);
+        }
+      }
+  });
+
+  test('only the bytes that survive travel to the disk', () => {
+    const before = resultOfRun(disk, [...disk.script, CUT]).state;
+    const travelersOf = (luck: 'any' | 'worst') => {
+      const { state, entries } = resultOfRun(disk, [...disk.script, CUT, { do: 'restart', luck }]);
+      const parts = tripsOf(entries.at(-2)?.event, before, state.files[0]).map(({ part }) => part);
+      return state.files.flatMap(piecesOf).filter(({ id }) => parts.includes(id));
+    };
+    expect(travelersOf('any')).toMatchObject([{ offset: 768, size: 136, state: 'torn' }]);
+    expect(travelersOf('worst')).toEqual([]);
   });
 
   test('the prediction of the page is answered by the engine', () => {

@@ -1,7 +1,11 @@
 // Tests the group commit page: its controls, the prediction and the exercise.
 
 import { expect, type Locator, test } from '@playwright/test';
-import { groupCommit } from '../../../../src/chapters/durability/group-commit/scenario.ts';
+import {
+  groupCommit,
+  LOADS,
+  loadUnder,
+} from '../../../../src/chapters/durability/group-commit/scenario.ts';
 import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
   predict,
@@ -13,41 +17,42 @@ import {
 
 const PAGE = 'durability/group-commit/';
 
-const sum = (root: Locator, name: string) =>
-  root
-    .locator('[data-part="totals"] > div', { has: root.page().getByText(name, { exact: true }) })
-    .locator('dd');
+const totals = (root: Locator) => root.locator('[data-part="totals"]');
 
-test('without group commit, every write needs its own sync', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
+test('both stores serve the same clients', { tag: '@phone' }, async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const groups = await startFigure(page, 'group-commit');
-  await press(groups.getByRole('button', { name: 'Turn on group commit' }), hasTouch);
+  await press(groups.getByRole('button', { name: 'Start the race' }), hasTouch);
   await toTheEnd(groups);
-  await expect(groups.locator('.sync')).toHaveCount(7);
-  const scale = await groups.getByText('time →').textContent();
-  await press(groups.getByRole('button', { name: 'Turn off group commit' }), hasTouch);
-  await toTheEnd(groups);
-  await expect(groups.locator('.sync')).toHaveCount(24);
-  await expect(groups.getByText('time →')).toHaveText(String(scale));
+  await expect(totals(groups)).toHaveText([/24\s+syncs.*37\.8 ms/s, /7\s+syncs.*3\.9 ms/s]);
   await press(groups.getByRole('radio', { name: '100' }), hasTouch);
   await toTheEnd(groups);
-  await expectCaptionAfter(groups.locator('.figure-caption'), groupCommit, [
-    { do: 'rules', syncTicks: 20, groupMax: 1, waitTicks: 0, logBytes: 1_048_576 },
-    { do: 'serve', clients: 100, everyTicks: 2, even: false },
-  ]);
+  await expectCaptionAfter(groups.locator('.figure-caption'), groupCommit, loadUnder({}, LOADS[1]));
+});
+
+test('a press on a lane pauses the race, and a power cut keeps what it has counted', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const groups = await startFigure(page, 'group-commit');
+  const lane = groups.getByRole('group', { name: 'Group commit' });
+  const durable = lane.locator('.entry-card[data-concept="durable"]');
+  await press(groups.getByRole('button', { name: 'Start the race' }), hasTouch);
+  await durable.first().waitFor();
+  await press(lane.getByRole('button'), hasTouch);
+  await expect(groups.locator('.figure-caption')).toContainText('would survive a power cut now');
+  const count = await durable.count();
+  await press(groups.getByRole('button', { name: 'Cut the power' }), hasTouch);
+  await expect(totals(lane)).toContainText(`${count} recovered, 0 acknowledged writes lost`);
 });
 
 test('the controls discard a delay that a cue has set', async ({ page }) => {
   await page.goto(PAGE);
   const groups = await startFigure(page, 'group-commit');
   await page.getByRole('button', { name: 'A delay of 4.0 ms' }).click();
-  await groups.getByRole('button', { name: 'Turn off group commit' }).click();
-  await groups.getByRole('button', { name: 'Turn on group commit' }).click();
+  await groups.getByRole('button', { name: 'Start the race' }).click();
   await toTheEnd(groups);
-  await expect(sum(groups, 'syncs')).toHaveText('7');
+  await expect(totals(groups).last()).toContainText('7 syncs');
 });
 
 test('the prediction is answered by the run itself', { tag: '@phone' }, async ({
@@ -59,8 +64,7 @@ test('the prediction is answered by the run itself', { tag: '@phone' }, async ({
   const verdict = await predict(prediction, 'It does not grow', hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   const groups = await startFigure(page, 'group-commit');
-  await expect(sum(groups, 'writes durable')).toHaveText('400');
-  await expect(sum(groups, 'longest wait')).toHaveText('3.9 ms');
+  await expect(totals(groups).last()).toHaveText(/21\s+syncs.*3\.9 ms/s);
 });
 
 test('the exercise is solved by choosing rules', async ({ page }) => {

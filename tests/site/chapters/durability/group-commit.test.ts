@@ -1,65 +1,122 @@
 import { describe, expect, test } from 'vitest';
-import { aloneTicks, funnelOf } from '../../../../src/chapters/durability/group-commit/funnel.ts';
+import {
+  gridOf,
+  logOf,
+  pendingOf,
+} from '../../../../src/chapters/durability/group-commit/layout.ts';
 import { moreClients } from '../../../../src/chapters/durability/group-commit/predictions.ts';
 import {
-  latenciesOf,
+  acknowledgedCount,
+  type LaneState,
+  longestWait,
   NOT_YET,
-  percentile,
   syncsDone,
 } from '../../../../src/chapters/durability/group-commit/projection.ts';
 import {
   groupCommit,
-  importRows,
   LOADS,
   loadUnder,
 } from '../../../../src/chapters/durability/group-commit/scenario.ts';
 import type { GroupAction } from '../../../../src/chapters/durability/group-commit/world.ts';
+import { DISK_X } from '../../../../src/kit/draw/sync-lane.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
+import { checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { SYNC_TICKS } from '../../../../src/kit/worlds/store/timed-store.ts';
 
 const history = (actions: readonly GroupAction[]) => ({ ...scriptOf(groupCommit), actions });
-const stateOf = (actions: readonly GroupAction[]) => resultOfRun(groupCommit, actions).state;
+const lanesOf = (actions: readonly GroupAction[]) => resultOfRun(groupCommit, actions).state.lanes;
+const latenciesOf = ({ clients }: LaneState) =>
+  clients.map((one) => one.answeredTicks - one.arrivedTicks);
+const IMPORT = loadUnder({}, { everyTicks: 0, isImport: true });
+/** Arrivals that are so rare that each finds the disk idle. */
+const RARE = { clients: 8, everyTicks: 1000 };
+
+function tilesOf(lane: LaneState, final: LaneState, writes: number) {
+  const grid = gridOf(writes);
+  const { tiles } = logOf(lane, grid);
+  return { grid, tiles: [...tiles, ...pendingOf(lane, final, tiles.length, grid)] };
+}
+
+/** Cuts the power after every `stride`-th event, and compares the drawing before it with the recovery. */
+function checkCuts(actions: readonly GroupAction[], stride = 1): void {
+  const { entries } = run(groupCommit, history(actions));
+  const final = lanesOf(actions);
+  let state = groupCommit.initial;
+  for (const entry of entries) {
+    state = groupCommit.project(state, entry);
+    const after = entry.index;
+    if (after === 0 || after % stride > 0) continue;
+    const result = run(groupCommit, history([...actions, { do: 'cut', after }]));
+    const { lanes } = result.entries.reduce(groupCommit.project, groupCommit.initial);
+    checkSteps(groupCommit, result);
+    for (const [node, lane] of state.lanes.entries()) {
+      const { grid, tiles } = tilesOf(lane, final[node]!, final[0].clients.length);
+      const durable = tiles.filter(({ record }) => record === 'durable');
+      const check = { recovered: durable.length, lost: 0 };
+      expect(lanes[node]?.check, `lane ${node} after ${after} events`).toMatchObject(check);
+      expect(acknowledgedCount(lane)).toBeLessThanOrEqual(durable.length);
+      const inDisk = tiles.filter(
+        ({ from, to }) => Math.max(from[0], to[0]) + grid.size[0] > DISK_X,
+      );
+      expect(inDisk.map(({ nth }) => nth)).toEqual(durable.map(({ nth }) => nth));
+    }
+  }
+}
+
+describe('a power cut recovers exactly the writes that are drawn on the disk', () => {
+  test('at every event of a short race', () => checkCuts(loadUnder({}, { clients: 8 })));
+
+  test.for([{}, { waitTicks: 40 }, { logBytes: 512 }, { groupMax: 2 }])(
+    'at every event with %o',
+    { tags: 'extended' },
+    (rules) => checkCuts(loadUnder(rules)),
+  );
+  test('at every event of an import', { tags: 'extended' }, () => checkCuts(IMPORT));
+  test('with 400 clients', { tags: 'extended' }, () => checkCuts(loadUnder({}, LOADS[2]), 331));
+});
 
 describe('the figure of group commit', () => {
-  test('an import sends each row when the previous one is durable, or all rows for one sync', () => {
-    const separate = stateOf(importRows(false));
-    const { clients } = separate;
-    expect(clients.slice(1).map(({ arrivedTicks }) => arrivedTicks)).toEqual(
-      clients.slice(0, -1).map(({ answeredTicks }) => answeredTicks),
-    );
-    expect(syncsDone(separate)).toBe(24);
-    const together = stateOf(importRows(true));
-    expect([latenciesOf(together).length, syncsDone(together)]).toEqual([24, 1]);
+  test('an import takes one sync for each row, or one for all rows', () => {
+    expect(
+      lanesOf(IMPORT).map((lane) => [acknowledgedCount(lane), syncsDone(lane), longestWait(lane)]),
+    ).toEqual([
+      [24, 24, 24 * SYNC_TICKS],
+      [24, 1, SYNC_TICKS],
+    ]);
   });
 
-  test('rewinds bursts, waiting, and rotations', { tags: 'extended' }, () => {
-    const burst: GroupAction = { do: 'serve', clients: 10, everyTicks: 0, even: true };
-    checkRewind(groupCommit, history([...groupCommit.script, burst]));
-    checkRewind(groupCommit, history(loadUnder({ groupMax: 4, waitTicks: 30 }, {})));
-    checkRewind(groupCommit, history(loadUnder({ logBytes: 512 }, {})));
+  test('rewinds bursts, waiting, rotations and actions in any order', { tags: 'extended' }, () => {
+    const burst: GroupAction = { do: 'serve', clients: 10, everyTicks: 0 };
+    const cut: GroupAction = { do: 'cut' };
+    checkRewind(groupCommit, history([...loadUnder({}), burst]));
+    checkRewind(groupCommit, history([burst, cut, ...loadUnder({}), cut, cut, burst, ...IMPORT]));
+    checkRewind(groupCommit, history(loadUnder({ groupMax: 4, waitTicks: 30 })));
+    checkRewind(groupCommit, history(loadUnder({ logBytes: 512 })));
   });
 
-  test('every write is acknowledged in arrival order, after at least one sync', () => {
-    const { clients, rules, syncs } = stateOf(groupCommit.script);
-    expect(clients.every(({ answeredTicks }) => answeredTicks !== NOT_YET)).toBe(true);
-    for (const { group, answeredTicks } of clients)
-      expect(answeredTicks - syncs[group]!.beganTicks).toBe(rules?.syncTicks);
-    const answers = clients.map(({ answeredTicks }) => answeredTicks);
-    expect(answers).toEqual([...answers].sort((a, b) => a - b));
+  test('both stores receive the same writes, and acknowledge each one sync after its append', () => {
+    const [alone, grouped] = lanesOf(loadUnder({}));
+    const arrivalsIn = ({ clients }: LaneState) => clients.map(({ arrivedTicks }) => arrivedTicks);
+    expect(arrivalsIn(alone)).toEqual(arrivalsIn(grouped));
+    for (const { appendedTicks, answeredTicks } of [...alone.clients, ...grouped.clients]) {
+      expect(appendedTicks).not.toBe(NOT_YET);
+      expect(answeredTicks - appendedTicks).toBe(SYNC_TICKS);
+    }
   });
 
-  test('a write to an idle disk waits for one sync; the next also waits for the sync in flight', () => {
-    const state = stateOf(loadUnder({}, { clients: 3, everyTicks: 5, even: true }));
-    expect(latenciesOf(state)).toEqual([20, 30, 35]);
-    expect(syncsDone(state)).toBe(2);
+  test('a write to an idle disk waits for one sync; others also wait for the sync in flight', () => {
+    const [first, ...others] = latenciesOf(lanesOf(loadUnder({}))[1]);
+    expect(first).toBe(SYNC_TICKS);
+    expect(Math.min(...others)).toBeGreaterThanOrEqual(SYNC_TICKS);
+    expect(Math.max(...others)).toBeLessThan(2 * SYNC_TICKS);
   });
 
   test('no write is acknowledged before it is durable, even during a rotation', () => {
     for (const rules of [{}, { logBytes: 256 }]) {
       const { entries } = run(groupCommit, history(loadUnder(rules, {})));
       let durable = 0;
-      for (const { event } of entries) {
+      for (const { event } of entries.filter(({ node }) => node === 1)) {
         if (event.type === 'store.write.acknowledge') durable = event.lastSequence;
         // Sequence number 1 was written before the picture begins.
         if (event.type === 'client.answer') expect(event.client + 1).toBeLessThanOrEqual(durable);
@@ -70,58 +127,42 @@ describe('the figure of group commit', () => {
 
   test('a group never exceeds its limit and is flushed early when full', () => {
     const { entries } = run(groupCommit, history(loadUnder({ groupMax: 3, waitTicks: 500 }, {})));
-    const sizes = entries.flatMap(({ event }) =>
-      event.type === 'store.write.begin' ? [event.count] : [],
+    const sizes = entries.flatMap(({ event, node }) =>
+      node === 1 && event.type === 'store.write.begin' ? [event.count] : [],
     );
     expect(Math.max(...sizes)).toBe(3);
     expect(sizes.slice(0, -1).every((size) => size === 3)).toBe(true);
   });
 
   test('the first write of a group waits no longer than the configured delay', () => {
-    const state = stateOf(
-      loadUnder({ waitTicks: 30 }, { clients: 2, everyTicks: 100, even: true }),
-    );
-    expect(latenciesOf(state)).toEqual([50, 50]);
+    const [, grouped] = lanesOf(loadUnder({ waitTicks: 30 }, RARE));
+    expect(longestWait(grouped)).toBe(50);
   });
 
   test('a write that arrives during a rotation waits for three syncs', () => {
-    const rules = { logBytes: 256, groupMax: 1 };
-    const state = stateOf(loadUnder(rules, { clients: 8, everyTicks: 200, even: true }));
-    expect(new Set(latenciesOf(state))).toEqual(new Set([20, 60]));
-    expect(state.syncs.filter(({ hasWrites }) => hasWrites)).toHaveLength(8);
+    const [, grouped] = lanesOf(loadUnder({ logBytes: 256, groupMax: 1 }, RARE));
+    expect(new Set(latenciesOf(grouped))).toEqual(new Set([20, 60]));
+    expect(grouped.syncs.filter(({ hasWrites }) => hasWrites)).toHaveLength(8);
   });
 
-  test('a heavier load and a slower disk are drawn on the opening’s time scale', () => {
-    const spanTicks = aloneTicks(24, 20);
-    for (const actions of [loadUnder({}, LOADS[2]), loadUnder({ syncTicks: 40 })]) {
-      const state = stateOf(actions);
-      expect(funnelOf(state, state, spanTicks).spanTicks).toBe(spanTicks);
-    }
+  test('every durable write has its own place in the log', () => {
+    const rules = [{ waitTicks: 40 }, { logBytes: 512 }].map((one) => loadUnder(one));
+    for (const actions of [...LOADS.map((load) => loadUnder({}, load)), ...rules, IMPORT])
+      for (const lane of lanesOf(actions)) {
+        const { tiles } = tilesOf(lane, lane, lane.clients.length);
+        expect(new Set(tiles.map(({ to }) => String(to))).size).toBe(lane.clients.length);
+      }
   });
 
   test('the prediction of the page is answered by the engine', () => {
     expect(moreClients.answer).toBe('unchanged');
   });
 
-  test('a link with unrealistic disk parameters is refused', () => {
+  test('a link with unrealistic parameters is refused', () => {
     const rules = loadUnder({}, {})[0] as GroupAction;
-    expect(groupCommit.parse({ ...rules, syncTicks: 0 })).toBeUndefined();
+    expect(groupCommit.parse({ ...rules, logBytes: 0 })).toBeUndefined();
     expect(groupCommit.parse({ ...rules, groupMax: 1e9 })).toBeUndefined();
-    expect(groupCommit.parse({ do: 'serve', clients: 1e9, everyTicks: 1, even: true })).toBe(
-      undefined,
-    );
-    expect(groupCommit.parse({ do: 'serve', clients: 5, everyTicks: 1.5, even: true })).toBe(
-      undefined,
-    );
-  });
-});
-
-describe('percentiles', () => {
-  test('are values that occurred', () => {
-    const hundred = Array.from({ length: 100 }, (_, index) => index + 1);
-    expect(percentile(hundred, 50)).toBe(50);
-    expect(percentile(hundred, 99)).toBe(99);
-    expect(percentile([7], 99)).toBe(7);
-    expect(percentile([], 99)).toBeUndefined();
+    expect(groupCommit.parse({ do: 'serve', clients: 1e9, everyTicks: 1 })).toBe(undefined);
+    expect(groupCommit.parse({ do: 'serve', clients: 5, everyTicks: 1.5 })).toBe(undefined);
   });
 });

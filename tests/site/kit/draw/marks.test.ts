@@ -104,14 +104,14 @@ describe('file lanes', () => {
 
   test('the scale is the capacity unless a file is larger', () => {
     expect(
-      layoutLanes(state, 2048, () => '').lanes[0]?.boxes.map(({ x, width, row }) => [
+      layoutLanes(state, 2048, () => '').lanes[0]?.boxes.map(({ x, width, concept }) => [
         x,
         width,
-        row,
+        concept,
       ]),
     ).toEqual([
-      [0, 0.25, 1],
-      [0.25, 0.25, 0.5],
+      [0, 0.25, 'durable'],
+      [0.25, 0.25, 'volatile'],
     ]);
     expect(layoutLanes(state, 512, () => '').lanes[0]?.boxes[0]?.width).toBe(0.5);
   });

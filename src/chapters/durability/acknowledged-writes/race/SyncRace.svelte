@@ -6,7 +6,6 @@ import { clientAt } from '../../../../kit/draw/sync-lane.ts';
 import { Player } from '../../../../kit/play/player.svelte.ts';
 import type { Button } from '../../../../kit/ui/Actions.svelte';
 import Figure from '../../../../kit/ui/Figure.svelte';
-import { SYNC_TICKS } from '../../../../kit/worlds/store/timed-store.ts';
 import { atRisk } from './projection.ts';
 import { syncRace } from './scenario.ts';
 import { CACHE_X, SIZE, tilesOf } from './tiles.ts';
@@ -42,8 +41,8 @@ const buttons: Button[] = $derived([
     <div class="race">
       {#each MODES as mode, nth (mode)}
         {const lane = $derived(lanes[nth]!)}
-        {const { syncTicks, lost } = $derived(lane)}
-        <div data-part={mode} data-bare>
+        {const { lost } = $derived(lane)}
+        <div style:display="grid" data-part={mode} data-bare>
           <SyncLane
             {player}
             {isOff}
@@ -51,7 +50,7 @@ const buttons: Button[] = $derived([
             tiles={phase === 'ready' ? [] : tilesOf(lane, isOff)}
             size={SIZE}
             cacheX={CACHE_X}
-            syncSpan={syncTicks === null ? undefined : [syncTicks, syncTicks + SYNC_TICKS]}
+            syncTicks={lane.syncTicks}
             diskNote="log"
           >
             {#snippet heading()}
@@ -87,10 +86,6 @@ const buttons: Button[] = $derived([
   grid-template-rows: repeat(3, minmax(0, 1fr));
   gap: var(--space-2);
   height: min(21.5rem, var(--stage-room, 100rem) - 1rem);
-}
-
-.race > div {
-  display: grid;
 }
 
 .ui-ellipsis {

@@ -9,9 +9,9 @@
 //
 // An entry's node is the position of its store in MODES.
 
-import { type EngineEvent, Random, type SyncMode } from '../../../../kit/engine.ts';
+import type { EngineEvent, SyncMode } from '../../../../kit/engine.ts';
 import type { Context, Cut } from '../../../../kit/play/scenario.ts';
-import { NEVER, SYNC_TICKS, TimedStore } from '../../../../kit/worlds/store/timed-store.ts';
+import { NEVER, TimedStore } from '../../../../kit/worlds/store/timed-store.ts';
 
 export const MODES: readonly SyncMode[] = ['none', 'normal', 'full'];
 export const RACE_TICKS = 225;
@@ -48,7 +48,7 @@ class Lane {
   constructor(mode: SyncMode, { seed, trace }: Context<RaceEvent>) {
     this.#mode = mode;
     this.#trace = trace;
-    this.#store = new TimedStore(new Random(seed), SYNC_TICKS, {
+    this.#store = new TimedStore({
       seed,
       memtableBytes: MEMTABLE_BYTES,
       trace: (event) => this.#nowTicks >= 0 && SHOWN.includes(event.type) && trace(event),

@@ -1,17 +1,22 @@
 // Tests the race of the three sync modes.
 
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { atRisk } from '../../../../../src/chapters/durability/acknowledged-writes/race/projection.ts';
 import { syncRace } from '../../../../../src/chapters/durability/acknowledged-writes/race/scenario.ts';
+import {
+  SIZE,
+  tilesOf,
+} from '../../../../../src/chapters/durability/acknowledged-writes/race/tiles.ts';
 import {
   DELAY_TICKS,
   type RaceAction,
 } from '../../../../../src/chapters/durability/acknowledged-writes/race/world.ts';
+import { DISK_X } from '../../../../../src/kit/draw/sync-lane.ts';
 import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
 import { checkRewind, checkSteps } from '../../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../../src/kit/play/history.ts';
 import { Player } from '../../../../../src/kit/play/player.svelte.ts';
-import { SYNC_TICKS } from '../../../../../src/kit/worlds/store/timed-store.ts';
+import { SYNC_TICKS, TimedStore } from '../../../../../src/kit/worlds/store/timed-store.ts';
 import { settle, useFrames, watch } from '../../../kit/play/played.ts';
 
 useFrames();
@@ -77,12 +82,25 @@ test('a power cut inside a step applies to the moment on display', () => {
 });
 
 test('at every event, recovery loses exactly the orders at risk', { tags: 'extended' }, () => {
-  for (let after = 1; after <= entries.length; after++) {
-    const result = run(syncRace, historyOf(RACE, { ...CUT, after }));
+  const crash = vi.spyOn(TimedStore.prototype, 'crash');
+  let state = syncRace.initial;
+  for (const entry of entries) {
+    state = syncRace.project(state, entry);
+    crash.mockClear();
+    const result = run(syncRace, historyOf(RACE, { ...CUT, after: entry.index + 1 }));
     const { lanes } = result.entries.reduce(syncRace.project, syncRace.initial);
-    expect(lanes.map(({ lost }) => lost)).toEqual(lanes.map(atRisk));
+    expect(lanes.map(({ lost }) => lost)).toEqual(state.lanes.map(atRisk));
     expect(lanes[2]?.lost).toBe(0);
     checkSteps(syncRace, result);
+    for (const [node, lane] of lanes.entries()) {
+      const tiles = tilesOf(state.lanes[node]!, false);
+      const inDisk = tiles.filter(({ from, to }) => Math.max(from[0], to[0]) + SIZE[0] > DISK_X);
+      expect(inDisk).toEqual(tiles.filter(({ record }) => record === 'durable'));
+      expect(inDisk).toHaveLength(crash.mock.results[node]?.value.recovered);
+      expect(tilesOf(lane, true).filter(({ record }) => record === 'lost')).toHaveLength(
+        lane.lost!,
+      );
+    }
   }
 });
 
