@@ -30,6 +30,8 @@ interface Props {
 let { player, name, tiles, size, cacheX, syncTicks, isOff, diskNote, heading, children }: Props =
   $props();
 
+const isSettled = $derived(isOff || player.cursor === player.length);
+
 function explain(): void {
   const durable = plural(tiles.filter(({ record }) => record === 'durable').length, 'write');
   const fate = isOff ? 'which survived the power cut' : 'which would survive a power cut now';
@@ -55,11 +57,11 @@ function explain(): void {
   {/if}
   <div class="objects" aria-hidden="true">
     {#each { length: 3 }, client (client)}
-      <i class="client shape" style:top="{clientAt(client)[1] + 5}%"></i>
+      <i class="client shape" style:top="{clientAt(client)[1] + 2}%"></i>
     {/each}
     <div>{@render children()}</div>
     {#each tiles as tile (tile.nth)}
-      {const progress = $derived(isOff ? 1 : ramp(player.nowTicks, tile.span))}
+      {const progress = $derived(isSettled ? 1 : ramp(player.nowTicks, tile.span))}
       {const [x, y] = $derived(interpolateArray(tile.from, [...tile.to])(easeSinInOut(progress)))}
       <span
         class="entry-card"
@@ -132,8 +134,8 @@ function explain(): void {
 .client {
   position: absolute;
   left: 0.8%;
-  width: 3.8%;
-  height: 20%;
+  width: min(4.2%, 22px);
+  height: 17px;
   border-bottom: 5px double;
   border-radius: 3px 3px 0 0;
 }
@@ -148,7 +150,7 @@ function explain(): void {
 }
 
 .entry-card[data-concept='volatile'] {
-  border: min(2.5px, var(--width) / 8) dashed var(--tone);
+  border: min(2.5px, var(--width) / 5) dashed var(--tone);
 }
 
 .entry-card[data-concept='lost'] {

@@ -68,13 +68,13 @@ for (const path of ['lab/storage/', 'lab/world/', 'tour/'])
   });
 
 test('a held button that no longer applies is disabled, and says why', async ({ page }) => {
-  const figure = await open(page, 'durability/group-commit/');
+  const figure = await open(page, 'operation/load/');
   await step(figure);
-  const held = button(figure, 'Turn on group commit');
+  const held = button(figure, 'Limit the queue');
   await expect(held).toBeDisabled();
   await expect(held).toHaveAttribute('title', /end of this action/);
   await toTheEnd(figure);
-  await expect(button(figure, 'Turn off group commit')).toBeEnabled();
+  await expect(button(figure, 'Remove the limit')).toBeEnabled();
 });
 
 for (const [path, name, verb] of [

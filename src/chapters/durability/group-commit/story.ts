@@ -94,7 +94,7 @@ function phasesOf(passage: GroupPassage, { clients, isImport }: Load): Phase[] {
     },
     {
       name: 'Finish',
-      phrase: 'The remaining writes wait for their syncs',
+      phrase: 'Without group commit, writes still wait',
       until: undefined,
       motionMs: 3000,
       focus: 'totals',
