@@ -70,11 +70,11 @@ for (const path of ['lab/storage/', 'lab/world/', 'tour/'])
 test('a held button that no longer applies is disabled, and says why', async ({ page }) => {
   const figure = await open(page, 'operation/load/');
   await step(figure);
-  const held = button(figure, 'Limit the queue');
+  const held = button(figure, 'Raise the load');
   await expect(held).toBeDisabled();
   await expect(held).toHaveAttribute('title', /end of this action/);
   await toTheEnd(figure);
-  await expect(button(figure, 'Remove the limit')).toBeEnabled();
+  await expect(button(figure, 'Lower the load')).toBeEnabled();
 });
 
 for (const [path, name, verb] of [
