@@ -12,13 +12,15 @@ import {
 interface Props {
   table: HashState;
   entry: Snippet<[entry: HashEntryState, isCurrent: boolean]>;
+  /** Drawn above the current bin, in a space of the height `--mouth`. */
+  visitor?: Snippet;
   /** The number of entries that every bin has room for. */
   depthMin: number;
   /** Labels the bins in binary, to match the bits of a hash. */
   isBinary?: boolean;
   visited?: ReadonlySet<number>;
 }
-let { table, entry, depthMin, isBinary = false, visited }: Props = $props();
+let { table, entry, visitor, depthMin, isBinary = false, visited }: Props = $props();
 
 const NARROW_COLUMNS = 8;
 
@@ -31,6 +33,11 @@ const entries = $derived(
     .flatMap((chain, bucket) => chain.map((item, position) => ({ item, bucket, position })))
     .sort((a, b) => (a.item.key < b.item.key ? -1 : 1)),
 );
+
+function styleOf(bucket: number, position: number): string {
+  const [x, y] = [bucket % narrowColumns, Math.floor(bucket / narrowColumns)];
+  return `--bucket: ${bucket}; --narrow-x: ${x}; --narrow-y: ${y}; --position: ${position}`;
+}
 </script>
 
 <div
@@ -51,15 +58,12 @@ const entries = $derived(
       {isBinary ? bitText(bucket, bitsOf(count)) : bucket}
     </div>
   {/each}
+  {#if visitor}
+    {const bucket = $derived(table.lookup?.bucket ?? 0)}
+    <div class="place visitor" style={styleOf(bucket, 0)}>{@render visitor()}</div>
+  {/if}
   {#each entries as { item, bucket, position } (item.key)}
-    <div
-      class="place"
-      data-moves
-      style:--bucket={bucket}
-      style:--narrow-x={bucket % narrowColumns}
-      style:--narrow-y={Math.floor(bucket / narrowColumns)}
-      style:--position={position}
-    >
+    <div class="place" data-moves style={styleOf(bucket, position)}>
       {@render entry(item, table.at?.bucket === bucket && table.at.position === position)}
       <span class="sr-only">in bucket {bucket}</span>
     </div>
@@ -69,7 +73,7 @@ const entries = $derived(
 <style>
 .bins {
   --columns: var(--wide-columns);
-  --head: 1.375rem;
+  --head: calc(var(--mouth, 0px) + 1.375rem);
   --bank: calc(var(--head) + var(--depth) * var(--slot) + var(--space-2));
   position: relative;
   display: grid;
@@ -78,7 +82,7 @@ const entries = $derived(
 }
 
 .bin {
-  margin: 0 1px var(--space-1);
+  margin: var(--mouth, 0) 1px var(--space-1);
   border: var(--stroke) solid var(--line-strong);
   border-top: 0;
   border-radius: 0 0 6px 6px;
@@ -111,6 +115,12 @@ const entries = $derived(
     calc(var(--x) * 100%),
     calc(var(--y) * var(--bank) + var(--position) * 100%)
   );
+}
+
+.visitor {
+  z-index: 1;
+  top: 0;
+  height: var(--mouth);
 }
 
 @container figure (width < 40rem) {

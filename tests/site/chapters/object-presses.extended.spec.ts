@@ -18,6 +18,7 @@ import { mentioning } from '../../support/captions.ts';
 /** The page of each figure that has referrals. */
 const PAGES: Record<string, string> = {
   'hash-table': 'memory/key-value-store',
+  'compare-keys': 'memory/typescript',
   manifest: 'tree/manifest',
   'both-trees': 'tree/b-tree',
   'as-of': 'transactions/mvcc',
@@ -46,7 +47,7 @@ const PAGES: Record<string, string> = {
 
 /** A page, an object of its opening figure, and the action that a press on the object performs. */
 const ACTIONS: readonly (readonly [string, string, object])[] = [
-  ['memory/key-value-store', '[data-part="key-eve"]', { do: 'get', key: 'eve' }],
+  ['memory/key-value-store', '.entry:has-text("eve")', { do: 'get', key: 'eve' }],
   ['memory/order', '[data-part="key-kim"]', { do: 'get', key: 'kim' }],
   ['durability/files-sync-crash', '[data-part="program"]', { do: 'append' }],
   ['durability/files-sync-crash', '[data-part~="box-C"]', { do: 'sync' }],
@@ -155,16 +156,6 @@ test('tree/read-path: the runs that cannot hold a missing key say so', async ({ 
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
   await expect(figure.getByText('key out of range')).toHaveCount(5);
-});
-
-test('memory/key-value-store: the Console tab does not refer to itself', async ({ page }) => {
-  const figure = await open(page, 'memory/key-value-store');
-  const stage = figure.locator('.figure-stage');
-  await objectIn(figure, '.client').hover();
-  await expect(stage).toHaveCSS('cursor', 'pointer');
-  await figure.getByRole('tab', { name: 'Console' }).click();
-  await objectIn(figure, '.client').hover();
-  await expect(stage).toHaveCSS('cursor', 'auto');
 });
 
 test('tree/manifest: a referral leads from a sheet to its section', { tag: '@phone' }, async ({

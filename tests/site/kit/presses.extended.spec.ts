@@ -20,11 +20,10 @@ test('four keys put in quick succession are all in the table', { tag: '@phone' }
 }) => {
   await page.goto(TABLE);
   const figure = await startFigure(page, 'hash-table');
-  await figure.getByRole('tab', { name: 'Console' }).click();
   await toTheEnd(figure);
   const put = figure.getByRole('button', { name: 'Put', exact: true });
   for (const key of ['xa', 'xb', 'xc', 'xd']) {
-    await figure.getByLabel('key', { exact: true }).fill(key);
+    await figure.getByLabel('Any key').fill(key);
     await press(put, hasTouch);
   }
   await toTheEnd(figure);

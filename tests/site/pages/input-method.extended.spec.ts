@@ -45,7 +45,6 @@ for (const [browser, marks] of Object.entries(BROWSERS)) {
     await page.goto('memory/key-value-store/');
     const figure = page.locator('[data-figure]').first();
     await start(figure);
-    await figure.getByRole('tab', { name: 'Console' }).click();
     await pressShare(figure);
     await figure.getByRole('button', { name: 'Full screen', exact: true }).click();
     const exit = figure.getByRole('button', { name: 'Exit full screen' });

@@ -1,50 +1,43 @@
 <script lang="ts">
 // The hash table figure, which shows how a key is assigned to a bucket and found again.
+import { fullCaption } from '../../../kit/play/full.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import TextField from '../../../kit/ui/TextField.svelte';
+import KeyActions from '../../../kit/ui/KeyActions.svelte';
 import LookupStage from './LookupStage.svelte';
-import { hashTable, KEY_CHARACTERS_MAX, VALUE_CHARACTERS_MAX, whyFull } from './scenario.ts';
+import { CHARACTERS_MAX, hashTable, hasRoomFor, KEYS_MAX, nextValue } from './scenario.ts';
 
 const player = new Player(hashTable);
 
-let key = $state('cy');
-let value = $state('70');
-
-/** Each button offers the next key, so it must take a press that is still playing into account. */
+/** A press follows the call that is still playing, so it must take that call into account. */
 const latest = $derived(player.playing ? player.stateAt(player.length) : player.state);
-const unavailable = $derived(whyFull(latest));
 
-function put(event: SubmitEvent): void {
-  event.preventDefault();
-  player.act({ do: 'put', key, value });
+/** The field holds a key, optionally followed by "=" and a value. */
+function call(verb: 'put' | 'get' | 'delete', typed: string): void {
+  const [key = '', value = nextValue(latest)] = typed.split(/ *= *(.*)/);
+  if (verb !== 'put') player.act({ do: verb, key });
+  else if (hasRoomFor(latest, key)) player.act({ do: verb, key, value });
+  else player.notify(fullCaption(`${KEYS_MAX} keys`));
 }
 </script>
 
-{#snippet stage()}<LookupStage state={player.state} />{/snippet}
-
 <Figure
   {player}
-  {stage}
   question="How does a hash table find a key?"
   storyPresses={3}
-  stageLabel="Lookup"
-  actions={(_, tab) => (tab === 'console' ? [] : hashTable.buttons(latest))}
-  tabs={[{ id: 'console', label: 'Console', body: stage }]}
+  actions={() => hashTable.buttons(latest)}
 >
-  {#snippet controls(_, tab)}
-    {#if tab === 'console'}
-      <form class="ui-row" onsubmit={put}>
-        <TextField label="key" bind:value={key} maxlength={KEY_CHARACTERS_MAX} characters={10} />
-        <TextField label="value" bind:value maxlength={VALUE_CHARACTERS_MAX} />
-        <button class="action" disabled={unavailable !== undefined} title={unavailable}>Put</button>
-        <button class="action" type="button" onclick={() => player.act({ do: 'get', key })}>
-          Get
-        </button>
-        <button class="action" type="button" onclick={() => player.act({ do: 'delete', key })}>
-          Delete
-        </button>
-      </form>
-    {/if}
+  {#snippet stage()}<LookupStage {player} />{/snippet}
+  {#snippet controls()}
+    <KeyActions
+      {player}
+      verbs={{
+        Put: (typed) => call('put', typed),
+        Get: (typed) => call('get', typed),
+        Delete: (typed) => call('delete', typed),
+      }}
+      idleVerbs={2}
+      maxlength={CHARACTERS_MAX}
+    />
   {/snippet}
 </Figure>

@@ -1,91 +1,169 @@
 <script lang="ts">
-// The drawing of the hash table: a client's call, the hash of its key, and the bucket that the hash
-// selects.
+// The drawing of the hash table. A key travels from the client through the hash function to its
+// bucket, and the value returns.
 import BucketBins from '../../../kit/draw/BucketBins.svelte';
 import Laptop from '../../../kit/draw/Laptop.svelte';
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
+import { ramp } from '../../../kit/draw/ramp.ts';
+import { travel } from '../../../kit/draw/travel.svelte.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { plural } from '../../../kit/ui/format.ts';
-import { bitsOf, bitText, hashCount } from '../../../kit/worlds/projections/hash.ts';
-import type { HashFigureState } from './projection.ts';
+import { bitsOf, bitText, currentKey, hashCount } from '../../../kit/worlds/projections/hash.ts';
+import Probe from '../Probe.svelte';
+import type { KeyPlace } from './projection.ts';
+import type { hashTable } from './scenario.ts';
 
-let { state }: { state: HashFigureState } = $props();
+let { player }: { player: PlayerOf<typeof hashTable> } = $props();
 
-const HASH_BITS = 32;
+const DIGITS = 8;
 
-const { table, isLost, call, result } = $derived(state);
+const { table, call, request, keyAt, found, result, isLost } = $derived(player.state);
+const before = $derived(player.leg?.before);
+const progress = $derived(player.leg?.progress);
 const lookup = $derived(isLost ? undefined : table.lookup);
-const checked = $derived(call?.startsWith('get') ? state.checked : undefined);
 const count = $derived(table.buckets.length);
-const depth = $derived(Math.max(3, ...table.buckets.map(({ length }) => length)));
 const bits = $derived(bitsOf(count));
-const hash = $derived(lookup && bitText(lookup.hash, HASH_BITS));
+const depth = $derived(Math.max(3, ...table.buckets.map(({ length }) => length)));
+const hasArrived = $derived(before?.keyAt !== 'hash' || (progress ?? 1) > 0.8);
+
+/** Once the key has arrived, the digits of its hash appear, and then the wire to its bucket. */
+const hashing = $derived(keyAt === 'hash' ? (progress ?? 1) : 1);
+const hash = $derived(lookup ? bitText(lookup.hash, DIGITS) : '');
+const digits = $derived(hash.slice(0, ramp(hashing, [0.45, 0.75]) * DIGITS).padEnd(DIGITS, '·'));
+const trips = $derived([
+  { part: 'request', from: `at-${before?.keyAt}`, span: [0, keyAt === 'hash' ? 0.5 : 0.8] },
+  { part: 'current', from: keyAt ? undefined : `at-${before?.keyAt}` },
+  { part: 'reply', from: 'current' },
+]);
 </script>
 
-<div class={['stage', { large: count > 8 }]} style:--depth={depth}>
-  <div class="client">
-    <Laptop
-      name="Client"
-      call={call ?? 'no call'}
-      stage={result ?? '…'}
-      tone={result && result !== 'undefined' ? 'success' : undefined}
-    />
+{#snippet place(name: KeyPlace)}
+  <div class="place {name}" data-part="at-{name}">
+    {#if request && keyAt === name}<Card entry={request} part="request" />
+    {:else if found && name === 'client'}<Card entry={found} part="reply" />
+    {:else if lookup && name === 'hash'}<Card entry={{ key: lookup.key }} class="input" />{/if}
   </div>
-  <Medium
-    kind="memory"
-    name="Hash table in memory"
-    note={isLost
-      ? 'erased by the restart'
-      : `${plural(hashCount(table), 'entry', 'entries')} in ${count} buckets`}
-  >
-    <div class="ui-mono hash">
-      <p class="ui-note">hash of {lookup ? lookup.key || '""' : 'the key'}</p>
-      <p>
-        {#if hash}{hash.slice(0, -bits)}<mark data-part="hash">
-            {hash.slice(-bits)}
-          </mark>{:else}?{/if}
-      </p>
-      {#if lookup}
-        <span
-          class="wire"
-          style:--from="calc(50% + {(HASH_BITS - bits) / 2}ch)"
-          style:--to="{((lookup.bucket + 0.5) / count) * 100}%"
-        ></span>
-      {/if}
-    </div>
-    <BucketBins table={isLost ? { ...table, at: undefined } : table} depthMin={depth} isBinary>
-      {#snippet entry({ key, value }, isCurrent)}
-        <span
-          class={['ui-cell shape entry', { checked: checked?.includes(key) }]}
-          data-part="key-{key}"
-          data-action={JSON.stringify({ do: 'get', key })}
-          data-concept={isLost ? 'lost' : 'volatile'}
-          data-current={isCurrent ? '' : undefined}
-        >
-          <b>{key}</b> <span>{value}</span>
-        </span>
-      {/snippet}
-    </BucketBins>
-  </Medium>
+{/snippet}
+
+<div
+  class={['stage', { large: count > 8 }]}
+  style:--depth={depth}
+  {@attach travel(() => progress, trips)}
+>
+  <div class="caller">
+    <Laptop name="Client" call={call ?? 'no call'} stage={found || before ? '' : (result ?? '')} />
+    {@render place('client')}
+  </div>
+  <div class="ui-panel function" data-part="hash">
+    <b>Hash function</b>
+    {@render place('hash')} →
+    <p class="ui-mono">…{digits.slice(0, -bits)}<mark>{digits.slice(-bits)}</mark></p>
+  </div>
+  <div class="table">
+    {#if lookup && hashing > 0.8}
+      <svg class="wire" viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
+        <path
+          d="M0.96 0 V0.35 H{(lookup.bucket + 0.5) / count} V1"
+          vector-effect="non-scaling-stroke"
+        />
+      </svg>
+    {/if}
+    <Medium
+      kind="memory"
+      name="Hash table in memory"
+      note={isLost
+        ? 'erased by the restart'
+        : `${plural(hashCount(table), 'entry', 'entries')} in ${count} buckets`}
+    >
+      <BucketBins
+        table={isLost || hashing <= 0.8 ? { ...table, at: undefined } : table}
+        depthMin={depth}
+        isBinary
+      >
+        {#snippet visitor()}{@render place('bucket')}{/snippet}
+        {#snippet entry({ key, value }, isCurrent)}
+          {#if isCurrent && keyAt === 'bucket' && hasArrived}
+            <Probe from={result ? undefined : 'previous'} {progress} />
+          {/if}
+          <Card
+            entry={{ key, value, record: isLost ? 'lost' : undefined }}
+            part={isCurrent
+              ? 'current'
+              : before && key === currentKey(before.table)
+                ? 'previous'
+                : ''}
+            isRow={depth > 4}
+            data-action={JSON.stringify({ do: 'get', key })}
+          />
+        {/snippet}
+      </BucketBins>
+    </Medium>
+  </div>
 </div>
 
 <style>
 .stage {
-  --chain-room: min(var(--stage-room, 100rem) - 13.5rem, 8.5rem);
-  --slot: max(1.3125rem, var(--chain-room) / var(--depth));
-}
-
-.client {
+  --bank-room: clamp(9rem, var(--stage-room, 100rem) - 10.5rem, 13rem);
+  --mouth: 2.375rem;
+  --slot: max(1.125rem, (var(--bank-room) - var(--mouth)) / var(--depth));
+  --card-text: clamp(var(--text-min), var(--slot) * 0.4, 1rem);
   --machine-text: 1rem;
-  width: 15rem;
-  height: 4.25rem;
-  margin: 0 auto var(--space-2);
+  display: grid;
+  grid-template: 5.75rem auto / minmax(0, 1fr) minmax(11rem, 1fr);
+  gap: var(--space-4) 4%;
 }
 
-.hash {
+.stage :global(.entry) {
+  width: 100%;
+  height: 100%;
+}
+
+.caller,
+.table {
+  position: relative;
+}
+
+/* The call is on the screen's first line, and the key or the result below it. */
+.caller :global(.screen) {
+  grid-template: 1.5rem 2.5rem / minmax(0, auto);
+  align-items: center;
+}
+
+.place {
+  width: clamp(2.75rem, 11cqw, 4.25rem);
+  max-width: 100%;
+  height: 2.25rem;
+  max-height: 100%;
+  margin-inline: auto;
+}
+
+.place.client {
+  position: absolute;
+  inset: 1.875rem 0 auto;
+}
+
+.place :global(.input) {
+  z-index: 0;
+  background: none;
+}
+
+.function {
   display: grid;
-  grid-template-rows: auto auto 1.5rem;
-  font-size: 1rem;
-  text-align: center;
+  grid-template: auto 1fr / auto 1fr auto;
+  place-items: center;
+  padding: var(--space-1) var(--space-2);
+  border: var(--stroke) solid var(--ink);
+}
+
+.function p {
+  font-size: clamp(1rem, 4cqw, 1.5rem);
+  white-space: nowrap;
+}
+
+.function b,
+.table {
+  grid-column: 1 / -1;
 }
 
 mark {
@@ -94,63 +172,35 @@ mark {
   color: var(--ink);
 }
 
-/* An elbow from the highlighted bits to their bucket. It has the font of the hash, for `ch`. */
-.wire {
-  --wire: linear-gradient(var(--c-current) 0 0);
-  position: relative;
-  background:
-    var(--wire) var(--from) 0 / 2px 50% no-repeat,
-    var(--wire) var(--to) 100% / 2px 50% no-repeat;
-}
-
-.wire::after {
-  position: absolute;
-  inset-inline: min(var(--from), var(--to)) calc(100% - max(var(--from), var(--to)));
-  top: calc(50% - 1px);
-  height: 2px;
-  content: '';
-  background: var(--wire);
-}
-
-.entry {
-  position: relative;
+/* The label is below the buckets, out of the key's way. */
+.table :global(.medium) {
   display: flex;
-  flex-flow: row wrap;
-  gap: 0 1.5ch;
-  place-content: safe center;
-  min-width: 0;
-  min-height: 0;
-  padding: 0;
-  overflow: hidden;
-  background-color: var(--surface);
-  line-height: 1.1;
+  flex-direction: column-reverse;
+  padding-bottom: 0;
 }
 
-.checked::after {
+.wire {
   position: absolute;
-  inset: 1px 1px auto auto;
-  width: 8px;
-  height: 8px;
-  content: '';
-  background: var(--c-current);
-  border-radius: 50%;
+  inset: -2.1rem var(--space-2) auto;
+  width: calc(100% - 2 * var(--space-2));
+  height: calc(2.4rem + var(--mouth));
+  fill: none;
+  stroke: var(--c-current);
+  stroke-width: 3px;
 }
 
 @container figure (width < 40rem) {
-  .hash {
-    font-size: var(--text-label);
+  .table {
+    --card-text: var(--text-label);
   }
 
   /* Two rows of buckets take the place of one, without the wire and the values. */
   .large {
-    --slot: 1.3125rem;
+    --mouth: 1.25rem;
+    --slot: max(1.125rem, ((var(--bank-room) - 1.875rem) / 2 - var(--mouth)) / var(--depth));
   }
 
-  .large .hash {
-    grid-template-rows: auto auto;
-  }
-
-  .large :is(.wire, .entry span) {
+  .large .table :global(:is(.wire, .entry > span)) {
     display: none;
   }
 }

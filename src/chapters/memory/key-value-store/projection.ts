@@ -3,11 +3,15 @@
 import { type Recorded, text } from '../../../kit/engine.ts';
 import {
   emptyHash,
+  type HashEntryState,
   type HashState,
   isHashEvent,
   projectHash,
 } from '../../../kit/worlds/projections/hash.ts';
-import { BUCKETS, type HashFigureEvent } from './world.ts';
+import { BUCKETS, type HashFigureEvent, requestOf } from './world.ts';
+
+/** Where a call's key is waiting. */
+export type KeyPlace = 'client' | 'hash' | 'bucket';
 
 export interface HashFigureState {
   readonly table: HashState;
@@ -16,10 +20,14 @@ export interface HashFigureState {
   /** The latest call and, once it has completed, its result. */
   readonly call?: string;
   readonly result?: string | undefined;
+  /** The arguments of the call. */
+  readonly request?: ReturnType<typeof requestOf>;
+  /** Undefined once a put has stored the key. */
+  readonly keyAt?: KeyPlace | undefined;
+  /** The entry that a get has returned. */
+  readonly found?: HashEntryState | undefined;
   /** True right after a restart, when `table` holds the contents that were lost. */
   readonly isLost: boolean;
-  /** The keys that the latest call has compared with its own. */
-  readonly checked?: readonly string[];
   /** The key of the latest get. */
   readonly lastGet?: string;
 }
@@ -30,33 +38,42 @@ export const EMPTY: HashFigureState = {
   isLost: false,
 };
 
+/** The key waits with the client during a resize, after which the table hashes it again. */
+const KEY_PLACES: Readonly<Record<string, KeyPlace>> = {
+  'hash.pick': 'hash',
+  'hash.probe': 'bucket',
+  'hash.get': 'bucket',
+  'hash.delete': 'bucket',
+  'hash.grow': 'client',
+  'hash.move': 'client',
+};
+
 export function project(state: HashFigureState, entry: Recorded<HashFigureEvent>): HashFigureState {
   const { event } = entry;
   if (event.type === 'client.call') return called(state, event.call);
   if (event.type === 'client.list') return { ...state, result: `[${event.keys.join(', ')}]` };
   if (event.type === 'page.reload') return { ...EMPTY, table: state.table, isLost: true };
   if (!isHashEvent(event)) return state;
-  const next = { ...state, table: projectHash(state.table, event) };
+  const next = { ...state, table: projectHash(state.table, event), keyAt: KEY_PLACES[event.type] };
   if (event.type === 'hash.pick')
     return { ...next, hashes: new Map(state.hashes).set(text(event.key), event.hash) };
-  if (event.type === 'hash.probe')
-    return { ...next, checked: [...(state.checked ?? []), text(event.key)] };
   if (event.type === 'hash.move') {
     const key = text(event.key);
     const lookup = { key, hash: state.hashes.get(key) ?? event.to, bucket: event.to };
     return { ...next, table: { ...next.table, lookup } };
   }
-  if (event.type === 'hash.put') return { ...next, result: event.isNew ? 'new' : 'replaced' };
+  if (event.type === 'hash.put') return { ...next, result: event.isNew ? 'added' : 'replaced' };
   if (event.type === 'hash.get') {
-    const result = event.value ? JSON.stringify(text(event.value)) : 'undefined';
-    return { ...next, result, lastGet: text(event.key) };
+    const found = event.value && { key: text(event.key), value: text(event.value) };
+    return { ...next, result: found?.value ?? 'undefined', found, lastGet: text(event.key) };
   }
-  if (event.type === 'hash.delete') return { ...next, result: String(event.found) };
+  if (event.type === 'hash.delete')
+    return { ...next, result: event.found ? 'deleted' : 'not found' };
   return next;
 }
 
 function called(state: HashFigureState, call: string): HashFigureState {
-  if (state.isLost) return { ...EMPTY, call };
-  const table = { ...state.table, lookup: undefined, at: undefined };
-  return { ...state, table, call, result: undefined, checked: [] };
+  const kept = state.isLost ? EMPTY : { ...state, result: undefined, found: undefined };
+  const table = { ...kept.table, lookup: undefined, at: undefined };
+  return { ...kept, table, call, request: requestOf(call), keyAt: 'client' };
 }

@@ -10,14 +10,12 @@ import { BUCKETS, callText, type HashAction, type HashFigureEvent, HashWorld } f
 
 /** The maximum number of keys that fit in the figure. */
 export const KEYS_MAX = 16;
-export const KEY_CHARACTERS_MAX = 12;
-export const VALUE_CHARACTERS_MAX = 8;
-/** The keys that the buttons offer in turn. `zoe` is never in the table. */
-const LOOKUPS = ['cy', 'eve', 'zoe', 'ann', 'bob', 'dee'];
+export const CHARACTERS_MAX = 12;
+/** The keys that the suggested button gets, and then those that it puts. */
+const LOOKUPS = ['cy', 'eve'];
 const NEW_KEYS = 'gus hal ida jon kim lou max ned pam ray sam tim uma val wes ann'.split(' ');
 
-const isKey = matching(new RegExp(`^.{0,${KEY_CHARACTERS_MAX}}$`, 's'));
-const isValue = matching(new RegExp(`^.{0,${VALUE_CHARACTERS_MAX}}$`, 's'));
+const isText = matching(new RegExp(`^.{0,${CHARACTERS_MAX}}$`, 's'));
 
 export const hashTable = defineScenario<HashWorld, HashAction, HashFigureState, HashFigureEvent>({
   id: 'hash-table',
@@ -35,9 +33,9 @@ export const hashTable = defineScenario<HashWorld, HashAction, HashFigureState, 
     { do: 'get', key: 'eve' },
   ],
   actions: {
-    put: { label: callText, fields: { key: isKey, value: isValue } },
-    get: { label: callText, fields: { key: isKey } },
-    delete: { label: callText, fields: { key: isKey } },
+    put: { label: callText, fields: { key: isText, value: isText } },
+    get: { label: callText, fields: { key: isText } },
+    delete: { label: callText, fields: { key: isText } },
     list: 'list()',
     cut: 'Restart the program',
   },
@@ -52,25 +50,35 @@ export const hashTable = defineScenario<HashWorld, HashAction, HashFigureState, 
   poster: lastCallBeforeRestart,
   atOnce: () => true, // the opening only announces a get, which a press need not narrate
   prompt: ({ table }) =>
-    `The table holds ${hashCount(table)} keys. Get cy to see how it finds one without searching the rest. To put your own key, use the Console tab.`,
+    `The table holds ${hashCount(table)} keys. Get cy to see how it finds one without searching the rest, or put your own, such as crab=red.`,
   narrate,
   events,
   buttons,
 });
 
-/** Returns the reason that no key can be put, if there is one. */
-export function whyFull({ table, isLost }: HashFigureState): string | undefined {
-  return !isLost && hashCount(table) >= KEYS_MAX ? 'The figure can’t hold more keys.' : undefined;
+const entriesOf = ({ table, isLost }: HashFigureState) => (isLost ? [] : table.buckets.flat());
+
+/** Reports whether the figure has room for a put of this key. */
+export function hasRoomFor(state: HashFigureState, key: string): boolean {
+  return entriesOf(state).filter((entry) => entry.key !== key).length < KEYS_MAX;
+}
+
+/** Returns a value that no entry has, so that a put visibly replaces the old one. */
+export function nextValue(state: HashFigureState): string {
+  const values = new Set(entriesOf(state).map(({ value }) => value));
+  let value = 60;
+  while (values.has(String(value))) value += 10;
+  return String(value);
 }
 
 function buttons(state: HashFigureState): ActionButton<HashAction>[] {
-  const present = state.isLost ? [] : state.table.buckets.flat().map(({ key }) => key);
-  const index = NEW_KEYS.findIndex((key) => !present.includes(key));
-  const put = { do: 'put', key: NEW_KEYS[index] ?? 'gus', value: String(70 + index) } as const;
-  const key = LOOKUPS[(LOOKUPS.indexOf(state.lastGet ?? '') + 1) % LOOKUPS.length] as string;
+  const present = entriesOf(state).map(({ key }) => key);
+  const key = NEW_KEYS.find((one) => !present.includes(one) && hasRoomFor(state, one));
+  const lookup = LOOKUPS[LOOKUPS.indexOf(state.lastGet ?? '') + 1];
   return [
-    { action: { do: 'get', key }, label: `Get ${key}` },
-    { action: put, label: 'Put a new key', unavailable: whyFull(state) },
+    lookup === undefined && key !== undefined
+      ? { action: { do: 'put', key, value: nextValue(state) }, label: `Put ${key}` }
+      : { action: { do: 'get', key: lookup ?? 'zoe' }, label: `Get ${lookup ?? 'zoe'}` },
     { action: { do: 'cut' }, kind: 'fault' },
   ];
 }

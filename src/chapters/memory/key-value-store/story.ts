@@ -7,16 +7,17 @@ import { LOST, VOLATILE } from '../../../kit/play/concepts.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { visible } from '../../../kit/worlds/lsm/words.ts';
 import { bitsOf, bitText, hashCount } from '../../../kit/worlds/projections/hash.ts';
 import type { HashFigureState } from './projection.ts';
 import type { ClientEvent, HashAction, HashFigureEvent } from './world.ts';
 
 type HashPassage = Passage<HashAction, HashFigureState, HashFigureEvent>;
 
-const keyPart = (key: Uint8Array): CaptionPart => ({ field: 'key', text: text(key) || '""' });
+const keyPart = (key: Uint8Array): CaptionPart => ({ field: 'key', text: visible(text(key)) });
 const valuePart = (value: Uint8Array): CaptionPart => ({
   field: 'value',
-  text: text(value) || '""',
+  text: visible(text(value)),
 });
 const entries = (count: number): string => plural(count, 'entry', 'entries');
 
@@ -24,42 +25,74 @@ const entries = (count: number): string => plural(count, 'entry', 'entries');
 export function narrate(passage: HashPassage): StepDrafts {
   const { action } = passage;
   const last = passage.entries.at(-1);
-  if (!last || !('key' in action)) return [passage.stepAt(last, 'buckets')];
+  if (!last || !('key' in action))
+    return [passage.stepAt(last, 'buckets', action.do === 'cut' ? 'Restart' : 'List')];
   const pick = passage.find('hash.pick');
   if (!pick || pick === last) return [passage.stepAt(last, 'client')];
   const { bucket, buckets, hash, key } = pick.event;
   const bits = bitsOf(buckets);
-  const probe = passage.all('hash.probe').at(-1);
+  const probes = passage.all('hash.probe');
   const grow = passage.find('hash.grow');
-  const moved = passage.all('hash.move').findLast(({ event }) => event.from !== event.to);
+  const moves = passage.all('hash.move').filter(({ event }) => event.from !== event.to);
+  const moved = moves.at(-1);
+  const phrase = phraseOf(passage);
   return [
     {
+      name: 'Hash',
+      phrase: sentence`The hash of ${keyPart(key)} selects a bucket`,
       caption: sentence`The hash of ${keyPart(key)} ends in ${code(bitText(hash, bits))}. These ${bits} bits select one of the ${buckets} buckets.`,
       from: pick,
       at: pick,
-      focus: ['hash', `bucket-${bucket}`],
+      legs: [pick],
+      motionMs: 3200,
+      focus: 'hash',
     },
-    action.do !== 'put' &&
-      probe && {
+    !grow &&
+      probes.length > 0 && {
+        name: 'Compare',
+        phrase: 'Only that bucket’s keys are compared',
         caption: sentence`The table compares ${keyPart(key)} with the keys in that bucket, and skips the other ${buckets - 1} buckets.`,
-        until: probe,
-        code: probe,
+        at: probes.at(-1),
+        legs: probes,
+        motionMs: Math.min(1000 + 900 * probes.length, 5000),
         focus: `bucket-${bucket}`,
       },
     grow &&
       grow !== last && {
+        name: 'Grow',
+        phrase: 'The full table doubles its buckets',
         caption: `The table would have more entries than buckets, so it grows from ${grow.event.from} buckets to ${grow.event.to}.`,
         at: grow,
+        legs: [grow],
+        motionMs: 1600,
         focus: 'buckets',
       },
     moved && {
+      name: 'Split',
+      phrase: 'One more bit splits each chain',
       caption: sentence`The table uses one more bit of each hash. That bit is 1 for ${keyPart(moved.event.key)}, which moves to bucket ${code(bitText(moved.event.to, bits + 1))}.`,
-      until: moved,
-      code: moved,
-      focus: `key-${text(moved.event.key)}`,
+      at: moved,
+      legs: moves,
+      motionMs: 800 * moves.length,
+      focus: 'current',
     },
-    { caption: resultOf(passage, last), at: last, focus: ['client', `key-${action.key}`] },
+    {
+      name: action.do === 'put' ? 'Store' : 'Return',
+      caption: resultOf(passage, last),
+      at: last,
+      focus: action.do === 'put' ? ['client', 'current'] : 'client',
+      phrase,
+      legs: phrase ? [passage.all('hash.pick')[1], last] : [],
+      motionMs: phrase ? (grow ? 3600 : 1800) : 0,
+    },
   ];
+}
+
+/** Returns undefined if nothing travels in the last step. */
+function phraseOf(passage: HashPassage): string | undefined {
+  if (passage.find('hash.put')) return 'The entry goes into its bucket';
+  if (passage.after.found) return 'The value returns to the client';
+  return passage.find('hash.probe') ? undefined : 'The key reaches an empty bucket';
 }
 
 function resultOf(passage: HashPassage, last: Recorded<HashFigureEvent>): Caption {

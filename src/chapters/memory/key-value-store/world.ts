@@ -67,3 +67,9 @@ export function callText(action: HashAction): string {
       return `${action.do}(${JSON.stringify(action.key)})`;
   }
 }
+
+/** Returns the key and the value in the result of `callText`, if it has any. */
+export function requestOf(call: string): { key: string; value?: string } | undefined {
+  const [key, value] = JSON.parse(`[${call.slice(call.indexOf('(') + 1, -1)}]`);
+  return key === undefined ? undefined : { key, value };
+}

@@ -45,6 +45,11 @@ export function hashCount({ buckets }: HashState): number {
   return buckets.reduce((sum, chain) => sum + chain.length, 0);
 }
 
+/** Returns the key of the entry that the current event refers to. */
+export function currentKey({ buckets, at }: HashState): string | undefined {
+  return at && buckets[at.bucket]?.[at.position ?? -1]?.key;
+}
+
 /** Returns the number of low hash bits that select the bucket. */
 export function bitsOf(buckets: number): number {
   return 31 - Math.clz32(buckets);
@@ -104,6 +109,8 @@ function move(state: HashState, { key, from, to }: EventOf<'hash.move'>): HashSt
   const name = text(key);
   const entry = state.buckets[from]?.find((other) => other.key === name);
   if (entry === undefined) return state;
+  if (from === to)
+    return { ...state, at: { bucket: to, position: state.buckets[to]!.indexOf(entry) } };
   const without = remove(state, from, name);
   const chain = without.buckets[to] ?? [];
   const moved = withChain(without, to, [...chain, entry]);

@@ -19,7 +19,7 @@ import { captionFor, mentioning, promptOf } from '../../../support/captions.ts';
 
 const PAGE = 'memory/key-value-store/';
 
-const lastCall = (figure: Locator) => figure.locator('[data-part="client"]');
+const lastCall = (figure: Locator) => figure.locator('.caller');
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -32,10 +32,33 @@ test('the hash of a key selects its bucket', { tag: '@phone' }, async ({ page, h
   await toTheEnd(figure);
   await expect(figure.locator('mark')).toHaveText('011');
   await expect(figure.locator('.bin[data-here]')).toHaveText('011');
-  await expect(figure.locator('[data-part="client"]')).toContainText('"30"');
-  await press(figure.getByRole('button', { name: 'Put a new key' }), hasTouch);
+  await expect(lastCall(figure).locator('.entry')).toHaveText(/cy\s*30/);
+  for (const name of ['Get eve', 'Put gus']) {
+    await press(figure.getByRole('button', { name }), hasTouch);
+    await toTheEnd(figure);
+  }
+  await expect(figure.locator('[data-part="current"]')).toHaveText(/gus\s*60/);
+});
+
+test('a full figure refuses a new key, but replaces a value', { tag: '@phone' }, async ({
+  page,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'hash-table');
+  const heightPx = (await figure.boundingBox())?.height;
+  const put = async (typed: string) => {
+    await figure.getByLabel('Any key').fill(typed);
+    await page.keyboard.press('Enter');
+  };
+  for (let nth = 0; nth < 12; nth++) {
+    await put(`long key ${nth}`);
+    if (nth < 11) await toTheEnd(figure);
+  }
+  await expect(figure.locator('.figure-caption')).toContainText('room for only 16 keys');
+  await put('cy = a=b');
   await toTheEnd(figure);
-  await expect(figure.locator('.entry[data-current]')).toHaveText('gus 70');
+  await expect(lastCall(figure)).toContainText(/put\("cy", "a=b"\)\s*replaced/);
+  expect((await figure.boundingBox())?.height).toBe(heightPx);
 });
 
 test('typed keys can be put, found and deleted until the program restarts', {
@@ -44,21 +67,18 @@ test('typed keys can be put, found and deleted until the program restarts', {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'hash-table');
-  await figure.getByRole('tab', { name: 'Console' }).click();
   await expect(figure.locator('.figure-caption')).toHaveText(promptOf(hashTable));
   const call = async (button: string) => {
     await press(figure.getByRole('button', { name: button, exact: true }), hasTouch);
     await toTheEnd(figure);
   };
-  await figure.getByLabel('key', { exact: true }).fill('zoe');
-  await figure.getByLabel('value', { exact: true }).fill('99');
+  await figure.getByLabel('Any key').fill('zoe=99');
   await call('Put');
-  await expect(lastCall(figure)).toContainText(/put\("zoe", "99"\)\s*new/);
+  await expect(lastCall(figure)).toContainText(/put\("zoe", "99"\)\s*added/);
   await call('Get');
-  await expect(lastCall(figure)).toContainText(/get\("zoe"\)\s*"99"/);
+  await expect(lastCall(figure).locator('.entry')).toHaveText(/zoe\s*99/);
   await call('Delete');
-  await expect(lastCall(figure)).toContainText(/delete\("zoe"\)\s*true/);
-  await figure.getByRole('tab', { name: 'Lookup' }).click();
+  await expect(lastCall(figure)).toContainText(/delete\("zoe"\)\s*deleted/);
   await call('Restart the program');
   await expect(figure.locator('.figure-caption')).toHaveText(
     captionFor(hashTable, {
@@ -70,7 +90,6 @@ test('typed keys can be put, found and deleted until the program restarts', {
       ],
     }),
   );
-  await figure.getByRole('tab', { name: 'Console' }).click();
   await call('Get');
   await expect(lastCall(figure)).toContainText(/get\("zoe"\)\s*undefined/);
   expect(trouble).toEqual([]);
@@ -106,24 +125,21 @@ test('the table grows when it is full, and a restart during the resize also empt
   await expect(figure.locator('.entry[data-concept="lost"]')).toHaveCount(4);
 });
 
-test('by keyboard: Enter in the value field puts, and a link restores the state elsewhere', async ({
+test('by keyboard: Enter in the field puts, and a link restores the state elsewhere', async ({
   page,
   browser,
 }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'hash-table');
-  await figure.getByRole('tab', { name: 'Console' }).click();
-  const key = figure.getByLabel('key', { exact: true });
+  const key = figure.getByLabel('Any key');
   await key.focus();
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('hal');
-  await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
-  await expect(lastCall(figure)).toContainText(/put\("hal", "70"\)\s*new/);
+  await expect(lastCall(figure)).toContainText(/put\("hal", "60"\)\s*added/);
   const there = await sharesItsMoment(figure, browser);
-  await there.getByRole('tab', { name: 'Console' }).click();
-  await expect(lastCall(there)).toContainText(/put\("hal", "70"\)\s*new/);
+  await expect(lastCall(there)).toContainText(/put\("hal", "60"\)\s*added/);
   await there.page().context().close();
 });
 

@@ -1,7 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { text } from '../../../../engine/index.ts';
 import type { HashFigureState } from '../../../../src/chapters/memory/key-value-store/projection.ts';
-import { hashTable, KEYS_MAX } from '../../../../src/chapters/memory/key-value-store/scenario.ts';
+import {
+  hashTable,
+  hasRoomFor,
+  KEYS_MAX,
+  nextValue,
+} from '../../../../src/chapters/memory/key-value-store/scenario.ts';
 import type { HashAction } from '../../../../src/chapters/memory/key-value-store/world.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
@@ -38,7 +43,8 @@ describe('the figure of a hash table', () => {
     expect(captions.at(-1)).toMatchInlineSnapshot(
       `"The table lists 16 keys in bucket order. This order is arbitrary."`,
     );
-    expect(hashTable.buttons(last)[1]?.unavailable).toBeDefined();
+    expect(hashTable.buttons(last)[0]?.action.do).toBe('get');
+    expect([hasRoomFor(last, 'new'), hasRoomFor(last, 'key-0')]).toEqual([false, true]);
   });
 
   test('an empty key is shown as a pair of quotation marks', () => {
@@ -72,6 +78,50 @@ describe('the figure of a hash table', () => {
     const last = states.at(-1) as HashFigureState;
     expect(last.table.buckets).toHaveLength(8);
     expect(keysOf(last).toSorted()).toEqual(['a', 'b', 'c', 'd', 'e']);
+  });
+
+  test('a resize never changes the order of the entries that stay in a bucket', () => {
+    const names = Array.from({ length: KEYS_MAX }, (_, i) => `key-${i}`);
+    const { states } = replay(names.map((name) => put(name)));
+    for (const chain of states.flatMap(({ table }) => table.buckets)) {
+      const order = chain.map(({ key }) => names.indexOf(key));
+      expect(order).toEqual(order.toSorted((a, b) => a - b));
+    }
+  });
+
+  test.for(['', 'a b', '("=\\', '鍵🦀', 'abcdefghijkl'])(
+    'the key %j makes the round trip',
+    (key) => {
+      const { states } = replay([put(key), put(key, '2'), { do: 'get', key }]);
+      const get = states.slice(-4);
+      expect(get.map(({ keyAt }) => keyAt)).toEqual(['client', 'hash', 'bucket', 'bucket']);
+      expect(get.map(({ request }) => request?.key)).toEqual([key, key, key, key]);
+      expect(get.map(({ found }) => found?.value)).toEqual([undefined, undefined, undefined, '2']);
+    },
+  );
+
+  test('a put without a value changes the value of an existing key', () => {
+    expect(nextValue(replay([put('ann', '60')]).states.at(-1) as HashFigureState)).toBe('70');
+  });
+
+  test('a restart at any moment loses exactly the entries that are drawn', () => {
+    const calls = [...hashTable.script.slice(0, -2), { do: 'get', key: 'zoe' } as const];
+    const scenario = { ...hashTable, script: calls, poster: () => 0 };
+    for (const [cursor, drawn] of replay(calls).states.entries()) {
+      if (cursor === 0) continue;
+      const count = hashCount(drawn.table);
+      const sentences = sentencesAfter(scenario, (player) => {
+        player.seek(cursor);
+        player.act({ do: 'cut' });
+        const after = player.stateAt(player.length);
+        expect([keysOf(after), after.request, after.isLost]).toEqual([
+          keysOf(drawn),
+          undefined,
+          true,
+        ]);
+      });
+      expect(sentences.at(-1)).toContain(count === 0 ? 'already empty' : `table’s ${count} entr`);
+    }
   });
 
   test('a reload loses everything, and the next call finds an empty table', () => {
