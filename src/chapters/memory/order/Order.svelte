@@ -21,7 +21,7 @@ function scan(event: SubmitEvent): void {
 }
 </script>
 
-{#snippet stage()}<ScanStage state={player.state} />{/snippet}
+{#snippet stage()}<ScanStage {player} />{/snippet}
 
 <Figure
   {player}

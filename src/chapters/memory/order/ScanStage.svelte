@@ -1,36 +1,42 @@
 <script lang="ts">
-// The two structures of the order figure. The keys of the requested range are filled, and every
-// entry that a structure has to check gets a mark.
+// The two structures of the order figure. The keys of the requested range stand out, and a probe
+// visits and marks every entry that a structure has to check.
 import type { Snippet } from 'svelte';
 import BucketBins from '../../../kit/draw/BucketBins.svelte';
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { grouped } from '../../../kit/ui/format.ts';
+import { currentKey } from '../../../kit/worlds/projections/hash.ts';
+import Probe from '../Probe.svelte';
 import { isInRange, type Side } from './keys.ts';
 import LargeStrip from './LargeStrip.svelte';
-import { checkedIn, type OrderState } from './projection.ts';
+import { checkedIn } from './projection.ts';
+import type { order } from './scenario.ts';
 
-let { state }: { state: OrderState } = $props();
+let { player }: { player: PlayerOf<typeof order> } = $props();
 
+const state = $derived(player.state);
+const before = $derived(player.leg?.before);
 const { hash, sorted, costs, range, at, large } = $derived(state);
-const result = $derived(costs.sorted.answer ?? []);
-const isBack = $derived(sorted.indexOf(result[0] ?? '') > sorted.indexOf(result[1] ?? ''));
 </script>
 
 {#snippet name(side: Side, key: string, isCurrent: boolean)}
   {const isChecked = $derived(costs[side].checked.has(key))}
   {const isWanted = $derived(range ? isInRange(key, range) : costs[side].answer?.includes(key))}
+  {const wasCurrent = $derived(
+    before && key === (side === 'hash' ? currentKey(before.hash) : before.at),
+  )}
   <span
-    class={[
-      'ui-cell shape name ui-break',
-      { followed: side === 'sorted' && result.slice(0, -1).includes(key) },
-    ]}
-    data-part="key-{key}"
+    class="name"
+    data-part="key-{key} {wasCurrent ? `${side}-previous` : ''}"
     data-action={JSON.stringify({ do: 'get', key })}
     data-wanted={isWanted ? '' : undefined}
     data-checked={isChecked ? '' : undefined}
-    data-current={isCurrent ? '' : undefined}
   >
-    {key}<span class="sr-only">{isWanted ? ', requested' : ''}{isChecked ? ', checked' : ''}</span>
+    <Card entry={{ key }} />
+    <span class="sr-only">{isWanted ? ', requested' : ''}{isChecked ? ', checked' : ''}</span>
+    {#if isCurrent}<Probe from="{side}-previous" progress={player.leg?.progress} />{/if}
   </span>
 {/snippet}
 
@@ -55,7 +61,7 @@ const isBack = $derived(sorted.indexOf(result[0] ?? '') > sorted.indexOf(result[
 {/snippet}
 
 {#snippet list()}
-  <div class={['list', { back: isBack }]}>
+  <div class="list">
     {#each sorted as key (key)}{@render name('sorted', key, at === key)}{/each}
   </div>
 {/snippet}
@@ -67,7 +73,8 @@ const isBack = $derived(sorted.indexOf(result[0] ?? '') > sorted.indexOf(result[
 
 <style>
 .stage {
-  --slot: 2.5rem;
+  --slot: 2.75rem;
+  --card-text: 0.9375rem;
   --gap: var(--space-3);
 }
 
@@ -94,18 +101,18 @@ const isBack = $derived(sorted.indexOf(result[0] ?? '') > sorted.indexOf(result[
   color: var(--c-current);
 }
 
-.name {
-  --tone: var(--line-strong);
-  min-width: 0;
-  min-height: 0;
-  padding: 0;
-  white-space: normal;
+.name :global(.entry) {
+  width: 100%;
+  height: 100%;
 }
 
-.name[data-wanted] {
-  background: var(--ink);
-  font-weight: 700;
-  color: var(--ground);
+.name[data-wanted] :global(.entry) {
+  border: 2.5px solid var(--ink);
+}
+
+.name:not([data-wanted]) :global(.entry) {
+  background: color-mix(in oklab, var(--fill) 25%, var(--surface));
+  color: var(--ink-soft);
 }
 
 .checked::before,
@@ -124,24 +131,8 @@ const isBack = $derived(sorted.indexOf(result[0] ?? '') > sorted.indexOf(result[
 
 .name[data-checked]::after {
   position: absolute;
+  z-index: 2;
   inset: -4px -3px auto auto;
-}
-
-/* An arrow from a key of the result to the key that follows it. */
-.followed::before {
-  position: absolute;
-  z-index: 1;
-  inset: calc(50% - 7px) auto auto calc(100% - 2px);
-  width: 10px;
-  height: 14px;
-  content: '';
-  background: var(--c-current);
-  clip-path: polygon(0 0, 100% 50%, 0 100%);
-}
-
-.back .followed::before {
-  left: -8px;
-  scale: -1 1;
 }
 
 .list {
@@ -154,7 +145,8 @@ const isBack = $derived(sorted.indexOf(result[0] ?? '') > sorted.indexOf(result[
 
 @container figure (width < 40rem) {
   .stage {
-    --slot: 1.5rem;
+    --slot: 1.625rem;
+    --card-text: var(--text-label);
     --columns: 8;
   }
 }

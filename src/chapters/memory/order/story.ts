@@ -6,12 +6,15 @@ import type { CaptionPart } from '../../../kit/play/caption.ts';
 import { code, keyCode, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, plural } from '../../../kit/ui/format.ts';
-import { RANGE } from './keys.ts';
+import { RANGE, type Side } from './keys.ts';
 import { checkedIn, type OrderState } from './projection.ts';
 import type { ClientEvent, OrderAction, OrderEvent } from './world.ts';
 
 const name = (key: string): CaptionPart => ({ field: 'key', text: key || '""' });
 const entries = (count: number) => `${grouped(count)} ${count === 1 ? 'entry' : 'entries'}`;
+
+/** The time in which the probe moves to an entry. */
+const CHECK_MS = 400;
 
 type OrderPassage = Passage<OrderAction, OrderState, OrderEvent>;
 
@@ -22,12 +25,17 @@ export function narrate(passage: OrderPassage): StepDrafts {
   const [inHash, inSorted] = [checkedIn(after, 'hash'), checkedIn(after, 'sorted')];
   return [
     {
+      name: 'Hash table',
       caption: sentence`The hash of ${name(action.key)} selects one bucket, in which the table checks ${entries(inHash)}.`,
       at: passage.find('client.answer'),
       focus: 'hash',
       code: 'hash get',
     },
     {
+      name: 'Sorted list',
+      phrase: 'The list searches for the key',
+      legs: passage.all('sorted.compare'),
+      motionMs: CHECK_MS * inSorted,
       caption: sentence`The sorted list has to search for ${name(action.key)}, and checks ${entries(inSorted)} ${inSorted === inHash ? 'too' : `instead of ${inHash}`}.`,
       focus: 'sorted',
       code: 'sorted get',
@@ -51,13 +59,21 @@ function scanned(passage: OrderPassage): StepDrafts {
     : inSorted < inHash
       ? 'The difference grows with the table.'
       : 'For this range of so small a table, order saves nothing.';
+  const looksIn = (side: Side) =>
+    passage.all('client.look').filter(({ event }) => event.side === side);
+  const sortedLegs = [...passage.all('sorted.compare'), ...looksIn('sorted')];
   return [
     begin && {
+      name: 'Fill',
       caption: `Each strip stands for ${grouped(begin.event.scan.size)} keys, and is shaded where a key is checked. The range still holds the same ${found}.`,
       at: begin,
       focus: ['hash', 'sorted'],
     },
     {
+      name: 'Hash table',
+      phrase: 'The hash table checks every entry',
+      legs: looksIn('hash'),
+      motionMs: CHECK_MS * looksIn('hash').length || 3000,
       caption: 'A hash table scatters adjacent keys, so the scan has to check every bucket.',
       until:
         passage.find('client.answer') ??
@@ -66,12 +82,17 @@ function scanned(passage: OrderPassage): StepDrafts {
       code: 'hash scan',
     },
     {
+      name: 'Sorted list',
+      phrase: sentence`The list seeks ${name(isBack ? to : from)}, then reads ${isBack ? 'backward' : 'forward'}`,
+      legs: sortedLegs,
+      motionMs: CHECK_MS * sortedLegs.length || 2000,
       caption: sentence`The sorted list ${begin ? 'takes shortcuts to' : 'searches for'} ${name(isBack ? to : from)}, and then reads ${isBack ? 'backward' : 'adjacent keys'} until it leaves the range.${result}`,
       until: end,
       focus: 'sorted',
       code: hasRead ? scan : 'empty scan',
     },
     {
+      name: 'Cost',
       caption: `To find ${plural(found, 'key')}, the list checked ${entries(inSorted)} and the hash table all ${grouped(inHash)}. ${outlook}`,
       focus: ['hash-count', 'sorted-count'],
       code: 'summary',
