@@ -1,5 +1,6 @@
 <script lang="ts">
-// One cache as a row of slots. A block enters on the right, and drops out when it is evicted.
+// One cache as a row of slots. A block enters on the right, and drops out when it is evicted. A gap
+// separates the two queues of S3-FIFO.
 import Medium from '../../../kit/draw/Medium.svelte';
 import { cssPercent, plural } from '../../../kit/ui/format.ts';
 import type { CacheState } from '../../../kit/worlds/projections/cache.ts';
@@ -12,21 +13,21 @@ interface Props {
   blocks: readonly string[];
   before: readonly string[];
   hot: ReadonlySet<string>;
-  /** The block that the current event refers to. */
-  current: string | undefined;
   /** For each of the latest gets, whether it was a hit in this cache. */
   hits: readonly boolean[];
   /** The blocks that the scan has evicted, if the latest read is a scan. */
   evicted: readonly string[] | undefined;
   /** The queues, if the cache is the engine's. */
   queues?: CacheState;
-  getOf: (block: string) => string;
+  attributesOf: (block: string, place: string) => object;
 }
-let { name, part, slots, blocks, before, hot, current, hits, evicted, queues, getOf }: Props =
+let { name, part, slots, blocks, before, hot, hits, evicted, queues, attributesOf }: Props =
   $props();
 
 /** With more slots than this, a block is too narrow for its label. */
 const LABELED_MAX = 9;
+/** The width of the gap between the queues, in slots. */
+const GAP = 0.5;
 
 /** Sorted by ID, because moving an element in the document would cancel its transition. */
 const drawn = $derived([...new Set([...blocks, ...before])].sort());
@@ -36,15 +37,18 @@ const kept = $derived(blocks.filter((block) => hot.has(block)).length);
 const lost = $derived([...new Set(evicted)]);
 const lostHot = $derived(lost.filter((block) => hot.has(block)).length);
 
+/** Returns the position of a slot, as a percentage of its width. */
+const leftOf = (slot: number) => `${(slot >= (main ?? slots) ? slot + GAP : slot) * 100}%`;
+
 function transformOf(block: string): string {
   const slot = blocks.indexOf(block);
   return slot < 0
-    ? `translate(${before.indexOf(block) * 100}%, 70%)`
-    : `translate(${slot * 100}%, 0)`;
+    ? `translate(${leftOf(before.indexOf(block))}, 70%)`
+    : `translate(${leftOf(slot)})`;
 }
 </script>
 
-<div role="group" aria-label={name} style:--slots={slots}>
+<div role="group" aria-label={name} style:--slots={slots + GAP}>
   <Medium
     kind="memory"
     {name}
@@ -52,7 +56,9 @@ function transformOf(block: string): string {
     note={hot.size > 0 ? `${kept} of ${hot.size} hot blocks` : undefined}
   >
     <div class="slots" role="img" aria-label="{kept} hot and {blocks.length - kept} cold blocks">
-      {#each { length: slots }, slot (slot)}<i></i>{/each}
+      {#each { length: slots }, slot (slot)}
+        <span class="block" style:translate={leftOf(slot)}><i></i></span>
+      {/each}
       {#each drawn as block (block)}
         {const counter = $derived(queued?.find(({ key }) => key === block)?.hits)}
         <span
@@ -60,12 +66,9 @@ function transformOf(block: string): string {
           data-moves
           style:transform={transformOf(block)}
           style:opacity={blocks.includes(block) ? 1 : 0}
+          inert={!blocks.includes(block)}
         >
-          <span
-            data-action={blocks.includes(block) ? getOf(block) : undefined}
-            data-hot={hot.has(block) ? '' : undefined}
-            data-current={block === current ? '' : undefined}
-          >
+          <span {...attributesOf(block, part)}>
             {#if slots <= LABELED_MAX}
               {hot.has(block) ? 'hot' : 'cold'}
               {#if counter !== undefined}<br />{plural(counter, 'hit')}{/if}
@@ -77,7 +80,7 @@ function transformOf(block: string): string {
     {#if main === undefined}
       <p
         class="ui-spread ui-note"
-        style:width={cssPercent(blocks.length, slots)}
+        style:width={cssPercent(blocks.length, slots + GAP)}
         style:min-width="fit-content"
       >
         <span>least recent</span><span>most recent</span>
@@ -107,7 +110,6 @@ function transformOf(block: string): string {
 <style>
 .slots {
   position: relative;
-  display: flex;
   height: clamp(2.25rem, (var(--stage-room, 100rem) - 15.25rem) / 2, 3.25rem);
   font-size: var(--text-min);
   line-height: 1.1;
@@ -115,7 +117,6 @@ function transformOf(block: string): string {
 }
 
 .slots i {
-  flex: 1;
   margin: 2px;
   border: 1px dotted var(--line-strong);
   border-radius: var(--radius);
@@ -133,37 +134,12 @@ function transformOf(block: string): string {
   place-items: center;
   min-width: 0;
   margin: 2px;
-  background: var(--surface);
-  border: 1px solid var(--line-strong);
   border-radius: var(--radius);
-  color: var(--ink-soft);
-  animation: admit var(--motion-step) var(--motion-ease);
-}
-
-:global([data-scrubbing]) .block span {
-  animation: none;
-}
-
-@keyframes admit {
-  from {
-    transform: translateY(-70%);
-  }
-}
-
-.block span[data-hot] {
-  background: var(--c-volatile);
-  border-color: var(--c-volatile);
-  font-weight: 700;
-  color: var(--on-solid);
-}
-
-.block span[data-current] {
-  outline: 2.5px solid var(--c-current);
 }
 
 .queues {
   display: flex;
-  gap: var(--space-1);
+  gap: calc(50% / var(--slots));
 }
 
 .queues span {

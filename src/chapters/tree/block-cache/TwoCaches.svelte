@@ -2,6 +2,7 @@
 // The stage of the block cache figure: the blocks on disk, and two caches of the same size
 // that receive the same requests. One is the engine's cache, and the other uses LRU eviction.
 import Medium from '../../../kit/draw/Medium.svelte';
+import { travel } from '../../../kit/draw/travel.svelte.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { cachedKeys } from '../../../kit/worlds/projections/cache.ts';
 import {
@@ -27,18 +28,36 @@ const slots = $derived(
   Math.max(now.setup.cacheBlocks, now.lru.blocks.length, cachedKeys(now.cache).size, 1),
 );
 
-/** Returns a get of a block's first key. */
-function getOf(id: string): string {
-  const [table, index = 0] = id.split(':').map(Number);
-  const key = now.layout.tables.find(({ number }) => number === table)?.blocks[index]?.firstKey;
-  return JSON.stringify({ do: 'get', key });
-}
-
 const inLru = ({ lru }: ReadState) => lru.blocks.map(({ key }) => key);
 const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map(({ key }) => key);
+
+const earlier = $derived(player.leg?.before);
+/** A cache that misses the current block receives it from the disk. */
+const trips = $derived(
+  Object.entries({ lru: inLru, fifo: inQueues })
+    .filter(([, blocksIn]) => earlier && current && !blocksIn(earlier).includes(current))
+    .map(([cache]) => ({ part: `${cache}-${current}`, from: `disk-${current}` })),
+);
+
+/** Returns the attributes of a block in any place. A press gets the block's first key. */
+function attributesOf(id: string, place: string) {
+  const [table, index = 0] = id.split(':').map(Number);
+  const key = now.layout.tables.find(({ number }) => number === table)?.blocks[index]?.firstKey;
+  return {
+    'data-part': `${place}-${id}`,
+    'data-action': JSON.stringify({ do: 'get', key }),
+    'data-arriving': trips.some(({ part }) => part === `${place}-${id}`) ? '' : undefined,
+    'data-hot': hot.has(id) ? '' : undefined,
+    'data-current': id === current ? '' : undefined,
+  };
+}
 </script>
 
-<div class="ui-stack">
+<div
+  class="ui-stack caches"
+  style:--progress={player.leg?.progress}
+  {@attach travel(() => player.leg?.progress, trips)}
+>
   <Medium
     kind="disk"
     note="{onDisk.length} blocks{hot.size > 0 ? `, of which ${hot.size} are hot` : ''}{progress}"
@@ -46,10 +65,8 @@ const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map((
     <div class="disk" aria-hidden="true">
       {#each onDisk as id (id)}
         <span
-          data-action={getOf(id)}
-          data-hot={hot.has(id) ? '' : undefined}
+          {...attributesOf(id, 'disk')}
           data-read={touched.has(id) && now.reading?.kind === 'scan' ? '' : undefined}
-          data-current={id === current ? '' : undefined}
         ></span>
       {/each}
     </div>
@@ -63,8 +80,7 @@ const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map((
     evicted={evicted?.lru}
     {slots}
     {hot}
-    {current}
-    {getOf}
+    {attributesOf}
   />
   <CacheRow
     name="S3-FIFO cache"
@@ -76,8 +92,7 @@ const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map((
     queues={now.cache}
     {slots}
     {hot}
-    {current}
-    {getOf}
+    {attributesOf}
   />
 </div>
 
@@ -90,13 +105,24 @@ const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map((
 
 .disk span {
   flex: 1;
-  background: var(--band);
-  border: 1px solid var(--line-strong);
 }
 
-.disk [data-hot] {
-  background: var(--c-volatile);
-  border-color: var(--c-volatile);
+.caches :global([data-action]) {
+  background: var(--surface);
+  border: 1px solid var(--line-strong);
+  color: var(--ink-soft);
+}
+
+.caches :global([data-action][data-hot]) {
+  background: var(--c-durable);
+  font-weight: 700;
+  color: var(--on-solid);
+}
+
+/* A block travels small and without its label, so that it hides little on its way. */
+.caches :global([data-action][data-arriving]) {
+  color: transparent;
+  scale: max(0.3, 3.5 * var(--progress) - 2.5);
 }
 
 /* The underline is the scan's progress. */
@@ -104,7 +130,7 @@ const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map((
   box-shadow: 0 5px 0 var(--c-current);
 }
 
-.disk [data-current] {
+.caches :global([data-current]) {
   outline: 2.5px solid var(--c-current);
 }
 </style>

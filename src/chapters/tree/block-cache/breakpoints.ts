@@ -22,7 +22,6 @@ export default {
     values: ['block.hits'],
     note: 'The block is cached, so the cache counts a hit, up to a limit of three.',
   },
-  lru: 'No code runs. The engine has no LRU cache, so the figure simulates one.',
   empty: 'No cache code runs until the first read.',
   uncached: 'No block enters or leaves the cache.',
 } satisfies Breakpoints;

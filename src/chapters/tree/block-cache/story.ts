@@ -8,8 +8,8 @@ import type { ReadAction, ReadEvent } from '../../../kit/worlds/reads/world.ts';
 
 type ReadPassage = Passage<ReadAction, ReadState, ReadEvent>;
 
-/** The time for a scan of every block, slow enough to see the evictions. */
-const SCAN_MS = 4500;
+/** The time in which a block travels from the disk to the caches, at first and once they are full. */
+const [ADMIT_MS, EVICT_MS] = [700, 350];
 
 export function narrate(passage: ReadPassage): StepDrafts {
   const { action, entries } = passage;
@@ -30,59 +30,66 @@ function narrateScan(passage: ReadPassage): StepDrafts {
     (one) =>
       passage.stateAfter(one).cache.small.length < passage.stateBefore(one).cache.small.length,
   );
-  const reason =
-    lru < hotKept(before).lru ? ', because the scanned blocks were used more recently' : '';
+  const rest = passage.slice(((promoted.at(-1) ?? admitted)?.index ?? first) + 1);
+  const onlyLru = evicted && fifo === hot && lru < hotKept(before).lru;
   return [
     admitted && {
+      name: 'Admit',
+      phrase: 'Scanned blocks fill the free space',
       until: admitted,
+      ...requestLegs(passage.slice(first, admitted.index + 1), ADMIT_MS),
       focus: admitted.event.queue,
       code: admitted,
       caption: `The scan’s blocks take the free space in both caches. In S3-FIFO, they enter the ${admitted.event.queue} queue with no hits.`,
     },
     promoted.length > 0 && {
+      name: 'Promote',
+      phrase: 'S3-FIFO promotes the blocks with hits',
       at: promoted.at(-1),
+      legs: promoted,
       focus: 'main',
       code: 'promote',
       caption: `The scan’s latest block needs room, so S3-FIFO moves ${blocksText(promoted.length)} with at least two hits to its main queue, where the count restarts.`,
     },
     {
+      name: 'Scan',
+      phrase: onlyLru ? 'Only LRU evicts its hot blocks' : 'The scan uses each block once',
       until: end,
+      ...requestLegs(rest, EVICT_MS),
       focus: ['lru', 'fifo'],
-      motionMs: SCAN_MS,
       code: evicted ? { name: 'evict', at: evicted } : codeOfRequest(passage),
       caption: `The scan uses ${blocksText(after.reading?.touched.length ?? 0)}, once each.${evicted ? ' To admit each new block, a full cache evicts another.' : ''}`,
     },
     hot > 0 && {
-      focus: 'lru',
-      code: 'lru',
-      caption: `LRU is left with ${lru} of ${plural(hot, 'hot block')}${reason}.`,
-    },
-    hot > 0 && {
-      focus: 'fifo',
+      name: 'Result',
+      focus: 'gets',
       code: 'summary',
-      caption: `S3-FIFO kept ${fifo} of ${hot}${evicted && fifo === hot ? ', because the scanned blocks evicted each other from its small queue' : ''}. Now get the hot keys.`,
+      caption: `LRU is left with ${lru} of ${plural(hot, 'hot block')}. S3-FIFO kept ${fifo}${evicted && fifo === hot ? ', because the scanned blocks evicted each other from its small queue' : ''}.`,
     },
   ];
+}
+
+/** Returns a leg for each block that is requested. */
+function requestLegs(passage: ReadPassage, legMs: number) {
+  const legs = [...passage.all('cache.admit'), ...passage.all('cache.hit')];
+  return { legs, motionMs: legs.length * legMs };
 }
 
 const codeOfRequest = (passage: ReadPassage) =>
   passage.find('cache.admit') ?? passage.find('cache.hit') ?? 'uncached';
 
 function narrateGets(passage: ReadPassage): StepDrafts {
-  const { action, before, after, end } = passage;
+  const { action, before, after } = passage;
   const since = (name: keyof typeof after.totals) => after.totals[name] - before.totals[name];
   const requests = since('reads') + since('hits');
   const lruReads = requests - since('lruHits');
   return [
-    action.do !== 'get' && {
-      until: end,
-      focus: ['lru', 'fifo'],
-      code: codeOfRequest(passage),
-      caption: `The client gets ${plural(since('gets'), 'key')}. A cached block is a hit. Any other block is a miss, and costs a disk read.`,
-    },
     {
+      name: 'Get',
+      phrase: requests > 0 ? 'Only a miss reads the disk' : undefined,
+      ...requestLegs(passage, Math.min(ADMIT_MS, 4000 / requests)),
       focus: after.latest.length > 0 ? 'gets' : 'disk',
-      code: 'summary',
+      code: codeOfRequest(passage),
       caption: `${action.do === 'get' ? getText(after, action.key) : ''}For ${plural(requests, 'block request')}, LRU needed ${plural(lruReads, 'disk read')} and S3-FIFO needed ${since('reads')}.`,
     },
   ];
