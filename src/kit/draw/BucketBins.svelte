@@ -5,6 +5,7 @@ import type { Snippet } from 'svelte';
 import {
   bitsOf,
   bitText,
+  currentKey,
   type HashEntryState,
   type HashState,
 } from '../worlds/projections/hash.ts';
@@ -63,8 +64,15 @@ function styleOf(bucket: number, position: number): string {
     <div class="place visitor" style={styleOf(bucket, 0)}>{@render visitor()}</div>
   {/if}
   {#each entries as { item, bucket, position } (item.key)}
-    <div class="place" data-moves style={styleOf(bucket, position)}>
-      {@render entry(item, table.at?.bucket === bucket && table.at.position === position)}
+    {const isCurrent = $derived(item.key === currentKey(table))}
+    <!-- The current entry lies lowest, so that what travels to it passes behind the others. -->
+    <div
+      class="place"
+      data-moves
+      style={styleOf(bucket, position)}
+      style:z-index={isCurrent ? 0 : 1}
+    >
+      {@render entry(item, isCurrent)}
       <span class="sr-only">in bucket {bucket}</span>
     </div>
   {/each}
