@@ -126,7 +126,6 @@ function styleOf(bucket: number, position: number): string {
 }
 
 .visitor {
-  z-index: 1;
   top: 0;
   height: var(--mouth);
 }

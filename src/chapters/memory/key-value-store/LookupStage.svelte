@@ -5,12 +5,12 @@ import BucketBins from '../../../kit/draw/BucketBins.svelte';
 import Laptop from '../../../kit/draw/Laptop.svelte';
 import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
+import Probe from '../../../kit/draw/Probe.svelte';
 import { ramp } from '../../../kit/draw/ramp.ts';
 import { travel } from '../../../kit/draw/travel.svelte.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { bitsOf, bitText, currentKey, hashCount } from '../../../kit/worlds/projections/hash.ts';
-import Probe from '../Probe.svelte';
 import type { KeyPlace } from './projection.ts';
 import type { hashTable } from './scenario.ts';
 
@@ -22,6 +22,7 @@ const { table, call, request, keyAt, found, result, isLost } = $derived(player.s
 const before = $derived(player.leg?.before);
 const progress = $derived(player.leg?.progress);
 const lookup = $derived(isLost ? undefined : table.lookup);
+const previous = $derived(before && currentKey(before.table));
 const count = $derived(table.buckets.length);
 const bits = $derived(bitsOf(count));
 const depth = $derived(Math.max(3, ...table.buckets.map(({ length }) => length)));
@@ -88,11 +89,7 @@ const trips = $derived([
           {/if}
           <Card
             entry={{ key, value, record: isLost ? 'lost' : undefined }}
-            part={isCurrent
-              ? 'current'
-              : before && key === currentKey(before.table)
-                ? 'previous'
-                : ''}
+            part={isCurrent ? 'current' : key === previous ? 'previous' : ''}
             isRow={depth > 4}
             data-action={JSON.stringify({ do: 'get', key })}
           />

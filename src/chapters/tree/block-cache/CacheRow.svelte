@@ -1,6 +1,5 @@
 <script lang="ts">
-// One cache as a row of slots. A block enters on the right, and drops out when it is evicted. A gap
-// separates the two queues of S3-FIFO.
+// One cache as a row of slots. A block enters on the right, and drops out when it is evicted.
 import Medium from '../../../kit/draw/Medium.svelte';
 import { cssPercent, plural } from '../../../kit/ui/format.ts';
 import type { CacheState } from '../../../kit/worlds/projections/cache.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
 // A glow behind the entry that a search is checking. It fills its parent, and arrives from the
 // place named `from`.
-import { type Trip, travel } from '../../kit/draw/travel.svelte.ts';
+import { type Trip, travel } from './travel.svelte.ts';
 
 let { from, progress }: { from: Trip['from']; progress: number | undefined } = $props();
 </script>
