@@ -101,7 +101,7 @@ const trips = $derived([
 
 <style>
 .stage {
-  --bank-room: clamp(9rem, var(--stage-room, 100rem) - 10.5rem, 13rem);
+  --bank-room: clamp(9rem, var(--stage-room, 100rem) - 10.5rem, 12.5rem);
   --mouth: 2.375rem;
   --slot: max(1.125rem, (var(--bank-room) - var(--mouth)) / var(--depth));
   --card-text: clamp(var(--text-min), var(--slot) * 0.4, 1rem);

@@ -26,7 +26,7 @@ export function narrate(passage: HashPassage): StepDrafts {
   const { action } = passage;
   const last = passage.entries.at(-1);
   if (!last || !('key' in action))
-    return [passage.stepAt(last, 'buckets', action.do === 'cut' ? 'Restart' : 'List')];
+    return [passage.stepAt(last, 'memory', action.do === 'cut' ? 'Restart' : 'List')];
   const pick = passage.find('hash.pick');
   if (!pick || pick === last) return [passage.stepAt(last, 'client')];
   const { bucket, buckets, hash, key } = pick.event;
