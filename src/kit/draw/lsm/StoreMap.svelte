@@ -11,8 +11,6 @@ import { rovingStop } from '../../ui/roving-stop.ts';
 import type { LsmScenario } from '../../worlds/lsm/scenario.ts';
 import {
   type Entry,
-  isUnsynced,
-  type LsmState,
   liveTables,
   nameOf,
   newestSequences,
@@ -28,6 +26,7 @@ import Card from './Card.svelte';
 import ClientRow from './ClientRow.svelte';
 import KeySearch from './KeySearch.svelte';
 import { labeled, rangesOf, tablesOf, tableWidths, widthsOf } from './layout.ts';
+import { cachedIn, entriesOf, tablesOnDisk } from './media.ts';
 import RangeBars from './RangeBars.svelte';
 import type { Selection } from './selection.ts';
 import Towers from './Towers.svelte';
@@ -60,7 +59,7 @@ const NOTES = {
   absent: ['not here', 'no'],
   value: ['found', 'found'],
   tombstone: ['tombstone', 'found'],
-  unsynced: ['not synced', 'new'],
+  unsynced: ['', 'not synced'], // the label of a wider page cache says so
   synced: ['not listed yet', 'new'],
   obsolete: ['not in use', 'unused'],
 } as const;
@@ -72,7 +71,8 @@ let widthPx = $state(640);
 let selection: Selection | undefined = $state.raw();
 
 const now = $derived(player.state);
-const { memtable, frozen, logs, tables, manifest, verdicts, request, write } = $derived(now);
+const { memtable, frozen, logs, manifest, verdicts, request, write } = $derived(now);
+const tables = $derived(tablesOnDisk(now));
 const before = $derived(player.leg?.before);
 /** The files whose entries are leaving their row. They stay in it, empty, until those have arrived. */
 const movedDown = $derived(
@@ -151,22 +151,13 @@ function statusOf(place: Place | TablePlace): TablePlace['status'] {
   return place.number < manifest.firstLog ? 'obsolete' : 'live';
 }
 
-function entriesOf(file: Place, isCache: boolean): Entry[] {
-  return file.entries.filter((entry) => isUnsynced(file, entry) === isCache);
-}
-
-function cachedIn(state: LsmState): Place[] {
-  return [...state.logs, ...state.tables].filter((file) => entriesOf(file, true).length > 0);
-}
-
 function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
   const note = verdicts[partOf(place)] ?? statusOf(place);
   if (note !== 'live') return NOTES[note];
   if (place.kind === 'table') return entries.length > 1 ? [entriesText(entries.length)] : [];
   if (entries.length === 0) return [];
   if (entries.at(-1)?.record === 'lost') return ['its unsynced end is lost', 'end lost'];
-  const { length } = entries.filter(({ record }) => record === 'volatile');
-  return length > 0 ? [`${length} not synced`] : [`${entries.length} synced`];
+  return entries.at(-1)?.record === 'volatile' ? NOTES.unsynced : [`${entries.length} synced`];
 }
 </script>
 
@@ -179,14 +170,20 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
 {#snippet files(name: string, places: readonly Place[], widths: number[], level?: number)}
   {const isCache = $derived(places === cached)}
   <div class={['row', { cache: isCache }]} role="group" aria-label={name} data-level={level}>
-    <span class="ui-small">{name}</span>
+    {#if isCache}
+      <span class="ui-small"><b>{name}</b> <span>not synced</span></span>
+    {:else if places !== logs || logs.length === 0}<span class="ui-small">{name}</span>{/if}
     {#each places as place, index (place.number)}
       {const roomPx = $derived(widths[index] ?? 0)}
       {const entries = $derived(entriesOf(place, isCache))}
       {const note = $derived(noteOf(place, entries)[roomPx < NOTE_PX ? 1 : 0])}
       {const shown = $derived(labeled(entries, roomPx, requested ?? followed))}
       <button
-        class={['file ui-pressable', place.kind, { dense: shown.size < entries.length }]}
+        class={[
+          'file ui-pressable',
+          place.kind,
+          { 'log-tape': places === logs, dense: shown.size < entries.length },
+        ]}
         type="button"
         tabindex="-1"
         inert={left.includes(place)}
@@ -197,7 +194,7 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
         onclick={(event) => select(event, place)}
       >
         <span class="title">
-          <b>
+          <b class={{ 'sr-only': isCache && roomPx < NOTE_PX }}>
             <span
               class={{
                 'sr-only': roomPx < NAME_PX && (note !== undefined || roomPx < NAME_PX / 2),
@@ -215,9 +212,12 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
           {/each}
         </span>
       </button>
-    {:else}
-      <span class="empty"></span>
     {/each}
+    {#if isCache && !manifest.isSynced}
+      <b class="edit manifest-sheet ui-center" data-concept="volatile" data-part="manifest">
+        Manifest edit
+      </b>
+    {:else if places.length === 0}<span class="empty"></span>{/if}
     {#if hasRanges && level !== undefined}
       <RangeBars {bars} {level} />
     {:else if hasRanges && !isCache}
@@ -265,17 +265,16 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
     <Medium kind="disk" note="{grouped(diskBytes)} bytes{cost}">
       {#if manifest.number > 0}
         <button
-          class="manifest ui-pressable ui-ellipsis"
+          class="manifest manifest-sheet ui-pressable ui-ellipsis"
           type="button"
           tabindex="-1"
           data-part="manifest"
-          data-concept={manifest.isSynced ? 'durable' : 'volatile'}
           onclick={select}
         >
           <b>Manifest</b>
-          {manifest.isSynced
-            ? `lists ${tablesText(liveTables(now).map(({ number }) => number))}`
-            : 'has an unsynced edit'}
+          {manifest.hasNewEdit
+            ? 'has a new edit'
+            : `lists ${tablesText(liveTables(now).map(({ number }) => number))}`}
         </button>
       {/if}
       {@render files('Log', logs, widthsOf(logs, rowPx))}
@@ -379,12 +378,9 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
 
 .manifest {
   position: absolute;
-  inset: 0 0 auto auto;
+  inset: 2px 6px auto auto;
   max-width: calc(100% - 8.5rem);
-  height: 1.5rem;
-  padding-inline: var(--space-2);
-  background: linear-gradient(var(--wash) 85%, transparent 0);
-  border-radius: 0 5px 0 0;
+  line-height: 1rem;
   font-size: var(--text-label);
 }
 
@@ -402,7 +398,17 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
 }
 
 .cache > .ui-small {
+  flex-basis: 4.25rem;
+  line-height: 1.15;
   white-space: normal;
+}
+
+.edit {
+  --c-durable: var(--tone);
+  --c-durable-wash: var(--wash);
+  border-style: dashed;
+  font-size: var(--text-min);
+  line-height: 1.1;
 }
 
 /* The full drawing has no height to spare, so its page cache is beside the memtables. */
@@ -419,6 +425,12 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
 .full .cache > .ui-small {
   position: absolute;
   bottom: 100%;
+  height: 1lh;
+  overflow: clip; /* hides a note that does not fit */
+}
+
+.cache > .ui-small > * {
+  white-space: nowrap;
 }
 
 .axis {
@@ -441,7 +453,10 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
   grid-template: auto 1fr / minmax(0, 1fr);
   min-width: 0;
   max-width: var(--room);
-  border: 1px solid var(--tone);
+}
+
+.file:not(.log-tape) {
+  border: var(--stroke) solid var(--tone);
   border-radius: var(--radius);
 }
 
@@ -461,7 +476,6 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
   height: 0.95rem;
   padding-inline: var(--space-1);
   overflow: clip;
-  background: var(--wash);
   font-size: var(--text-min);
   line-height: 0.95rem;
   text-align: start;
@@ -473,11 +487,11 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
   color: var(--on-solid);
 }
 
-.file:not([data-concept='durable']) {
+.cache .file {
   border-style: dashed;
 }
 
-.file[inert] {
+.row .file[inert] {
   border: 1px dotted var(--line-strong);
 
   & > * {
@@ -507,12 +521,9 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
   padding-inline: 2px;
 }
 
-/* The newest log is a tape that is open on the right. */
 .log:last-of-type {
   flex-grow: 1;
   max-width: none;
-  border-inline-end: 0;
-  border-radius: 0;
 }
 
 .log:not(.dense) .entries {

@@ -191,7 +191,10 @@ function changeFile(state: LsmState, event: FileEvent): Change {
   const sizes = { durableBytes: resize(state.durableBytes, event), writtenBytes };
   if (kind === 'wal') return { ...sizes, logs: changeLogs(state, number, event) };
   if (kind === 'table') return { ...sizes, tables: changeTables(state, number, event) };
-  return { ...sizes, manifest: { ...state.manifest, isSynced: event.type !== 'file.append' } };
+  if (kind !== 'manifest') return sizes;
+  const hasNewEdit = event.type === 'file.durable' && !state.manifest.isSynced;
+  const isSynced = event.type !== 'file.append';
+  return { ...sizes, manifest: { ...state.manifest, isSynced, hasNewEdit } };
 }
 
 function resize(sizes: LsmState['durableBytes'], event: FileEvent): LsmState['durableBytes'] {
@@ -243,7 +246,7 @@ function changeTables(
     case 'file.durable':
       return change({ status: 'synced' });
     case 'power.file':
-      return event.durableBytes === 0 ? change({ entries: [] }) : tables;
+      return event.durableBytes === 0 ? change({ entries: [], status: 'obsolete' }) : tables;
     case 'file.delete':
       return tables.filter((table) => table.number !== number);
     default:

@@ -46,6 +46,8 @@ export interface LsmState {
     /** The first and last keys of every table that this manifest has ever listed. */
     readonly keys: readonly string[];
     readonly isSynced: boolean;
+    /** Set from the sync of an edit until the store applies it. */
+    readonly hasNewEdit?: boolean;
   };
   /** The number of bytes of each file that are on the disk, by name. */
   readonly durableBytes: Readonly<Record<string, number>>;
