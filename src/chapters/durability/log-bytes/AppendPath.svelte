@@ -1,12 +1,13 @@
 <script lang="ts">
 // The client, the store and the page cache, and the record and the reply that travel between them.
 import Laptop from '../../../kit/draw/Laptop.svelte';
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { ramp } from '../../../kit/draw/ramp.ts';
 import { type Trip, travel } from '../../../kit/draw/travel.svelte.ts';
 import { short, visible } from '../../../kit/worlds/lsm/words.ts';
 import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
-import { AT } from './journey.ts';
+import { AT, DURABLE_AT, placeAt } from './journey.ts';
 import type { Append } from './projection.ts';
 import RecordBlock from './RecordBlock.svelte';
 
@@ -29,14 +30,13 @@ const SPANS = {
   frame: [0.65, 0.95],
   sum: [AT.framed + 0.05, AT.checksummed - 0.1],
   write: [AT.checksummed, AT.written - 0.05],
-  gray: [AT.written, AT.written + 0.3],
-  lift: [AT.written, AT.written + 0.1],
-  sync: [AT.written, AT.synced - 0.15],
-  land: [AT.synced - 0.15, AT.synced],
+  sync: [AT.written, DURABLE_AT - 0.1],
+  land: [DURABLE_AT, AT.synced],
   confirm: [AT.synced, AT.synced + 0.45],
   reply: [AT.synced + 0.5, AT.acknowledged],
   receive: [AT.acknowledged - 0.15, AT.acknowledged - 0.05],
 } as const;
+const CACHE_NOTES = { buffer: 'the OS’s memory', cache: 'not synced', disk: 'keeps a copy' };
 const [[, SENT], [, CONFIRMED]] = [SPANS.send, SPANS.confirm];
 
 let [client, buffer, cache]: (HTMLElement | undefined)[] = $state([]);
@@ -44,12 +44,14 @@ let [client, buffer, cache]: (HTMLElement | undefined)[] = $state([]);
 /** Returns the completed part of a motion. */
 const phase = (span: readonly number[]): number => ramp(position, span);
 const isBetween = (from: number, to: number): boolean => from < position && position < to;
+const payloadIn = (box?: HTMLElement) => box?.querySelector('[data-part="payload"]') ?? undefined;
 const along = (trip: Trip) => travel(() => position, trip);
 
 /** A longer call is shown without its value. */
 const CALL_LENGTH_MAX = 10;
 const [key, value] = $derived(append?.record.operation ?? next ?? ['', '']);
 const assignment = $derived(`${visible(key)} = ${visible(value ?? '')}`);
+const place = $derived(placeAt(position));
 const isAnswered = $derived(position >= AT.acknowledged);
 const call = $derived(
   assignment.length > CALL_LENGTH_MAX ? short(key, CALL_LENGTH_MAX) : assignment,
@@ -62,12 +64,12 @@ const stage = $derived(
 {#snippet record(isShown: boolean, framed: number | null = 1, summed = 1)}
   {#if append}
     <div class={['fill', { absent: !isShown || power }]}>
-      <RecordBlock {append} {framed} {summed} />
+      <RecordBlock {append} {framed} {summed} isSynced={place === 'disk'} />
     </div>
   {/if}
 {/snippet}
 
-<div class={['path', { idle: !append && !power }]}>
+<div class="path">
   <div class="client" bind:this={client}>
     <Laptop
       name="Client"
@@ -90,33 +92,39 @@ const stage = $derived(
     <Medium
       kind="memory"
       name="Page cache"
-      note={position >= AT.synced && !power ? 'keeps a copy' : 'the OS’s memory'}
+      note={CACHE_NOTES[power ? 'buffer' : place]}
       part="cache"
       isOff={power === 'off'}
     />
-    <div class="rest" style:filter="grayscale({phase(SPANS.gray)})" bind:this={cache}>
+    <div class="rest" style:filter="grayscale({phase(SPANS.land)})" bind:this={cache}>
       {@render record(position >= AT.written)}
     </div>
   </div>
   {#if append && !power}
     {#if isBetween(0, SENT)}
-      {const payload = $derived(buffer?.querySelector('[data-part="payload"]') ?? undefined)}
-      <div {@attach along({ from: client, to: payload, span: SPANS.send })}>
+      <div {@attach along({ from: client, to: payloadIn(buffer), span: SPANS.send })}>
         {@render record(true, null, 0)}
       </div>
     {:else if isBetween(AT.checksummed, AT.written)}
       <div {@attach along({ from: buffer, to: cache, span: SPANS.write })}>
         {@render record(true)}
       </div>
-    {:else if isBetween(AT.written, AT.synced)}
+    {:else if place === 'cache' && position > AT.written}
       <div
-        class="copy shape ui-center ui-mono"
-        data-concept="volatile"
-        style:opacity={phase(SPANS.lift) - phase(SPANS.land)}
-        {@attach along({ from: cache, to: target, span: SPANS.sync, resizes: true })}
+        class="ui-center"
+        {@attach along({
+          from: buffer,
+          to: cache?.querySelector('.frame') ?? cache,
+          span: SPANS.sync,
+        })}
       >
-        {#each append.record.operation as text}<b>{visible(text ?? '')}</b>{/each}
+        <b class="shape reply">sync</b>
       </div>
+    {:else if place === 'disk' && position < AT.synced}
+      <Card
+        entry={{ key, value }}
+        {@attach along({ from: payloadIn(cache), to: target, span: SPANS.land, resizes: true })}
+      />
     {:else if isBetween(AT.synced, CONFIRMED)}
       <div class="ui-center" {@attach along({ from: cache, to: buffer, span: SPANS.confirm })}>
         <b class="shape reply" data-concept="durable">synced</b>
@@ -154,19 +162,6 @@ const stage = $derived(
   display: grid;
 }
 
-/* Until the first append, the empty places recede behind the log. */
-.idle .place {
-  &::after {
-    background: var(--line);
-  }
-
-  & :global(.medium) {
-    background: none;
-    border-color: var(--line-strong);
-    color: var(--ink-soft);
-  }
-}
-
 .cache {
   grid-column: 1 / -1;
 }
@@ -194,14 +189,6 @@ const stage = $derived(
 
 .absent {
   visibility: hidden;
-}
-
-.copy.shape {
-  justify-items: center;
-  overflow: hidden;
-  font-size: var(--text-ui);
-  line-height: 1.15;
-  white-space: pre;
 }
 
 .reply {

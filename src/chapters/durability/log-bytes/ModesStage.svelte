@@ -1,5 +1,6 @@
 <script lang="ts">
 // The Modes tab of the log figure: the records that each recovery mode uses, and its result.
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { listText } from '../../../kit/ui/format.ts';
 import {
@@ -43,16 +44,21 @@ function resultOf(recovery: RecoveryState): [text: string, isGood?: boolean] {
         <span class="ui-mono"><b>{mode}</b>{mode === DEFAULT_MODE ? ' (default)' : ''}</span>
         <b class={isGood ? 'ui-good' : 'ui-bad'}>{result}</b>
       </p>
-      <div class="ui-cells">
+      <div class="ui-cells log-tape">
         {#each rowsOf(log) as row, index (row.offset)}
           {const fate = $derived(fateOf(recovery, log, row))}
-          <div class="shape ui-cell" data-concept={fate && FATE_CONCEPTS[fate]}>
-            <b>
-              {#if row.key.startsWith('record')}{index}<span class="write">
-                  . {row.label}
-                </span>{:else}{row.key}{/if}
-            </b>
+          {const record = $derived(fate && FATE_CONCEPTS[fate])}
+          {const [key, value] = $derived(log.records[index - 1]?.operation ?? [])}
+          <div class="record">
+            {#if key === undefined}<b
+                class="shape"
+                data-concept={fate === 'kept' ? undefined : record}
+              >
+                {row.key}
+              </b>
+            {:else}<Card entry={{ key, value, record }} isRow />{/if}
             <span>
+              {#if key !== undefined}<b>{index}.</b>{/if}
               {fate === 'bad' && recovery.phase === 'opened'
                 ? 'discarded'
                 : fate && FATE_LABELS[fate]}
@@ -65,16 +71,29 @@ function resultOf(recovery: RecoveryState): [text: string, isGood?: boolean] {
 </ul>
 
 <style>
-.ui-cell {
+.log-tape {
+  --card-height: 1.25rem;
+  --card-text: var(--text-min);
+  padding: 2px 2px 0;
+  font-size: var(--text-min);
+  line-height: 1.1rem;
+  text-align: center;
+}
+
+.record {
+  display: grid;
   flex: 1;
+  grid-template-rows: var(--card-height) 1lh;
   min-width: max-content;
-  height: 2.5rem;
-  padding-inline-start: 0;
-  font-family: var(--font-ui);
+}
+
+.record > :global(.entry.entry) {
+  width: auto;
 }
 
 @container figure (width < 40rem) {
-  .write {
+  .record :global(.entry > span),
+  .record > span > b {
     display: none;
   }
 }

@@ -1,8 +1,9 @@
 <script lang="ts">
-// A record on its way to the disk, reduced to four fields. The checksum is drawn as its 32 bits.
+// A record on its way to the disk, reduced to its length, its checksum and its entry. The checksum
+// is drawn as its 32 bits.
 import { range } from 'd3';
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import { RecordFrame } from '../../../kit/engine.ts';
-import { visible } from '../../../kit/worlds/lsm/words.ts';
 import type { Append } from './projection.ts';
 import { runningChecksum } from './record-view.ts';
 
@@ -12,19 +13,18 @@ interface Props {
   framed?: number | null;
   /** The part of the payload that the checksum covers so far, from 0 to 1. */
   summed?: number;
+  isSynced?: boolean;
 }
-let { append, framed = 1, summed = 1 }: Props = $props();
-
-/** A longer key and value get smaller text. */
-const SHORT_MAX = 10;
+let { append, framed = 1, summed = 1, isSynced = false }: Props = $props();
 
 const { log, record } = $derived(append);
+const [key, value] = $derived(record.operation);
 const length = $derived(record.size - RecordFrame.size);
 const count = $derived(Math.ceil(summed * length));
 const checksum = $derived(runningChecksum(log, record, count));
 </script>
 
-<div class={['block', { long: record.operation.join().length > SHORT_MAX }]}>
+<div class="block">
   <div
     class="frame"
     data-part="frame"
@@ -41,12 +41,7 @@ const checksum = $derived(runningChecksum(log, record, count));
     </span>
   </div>
   <div class="payload" data-part="payload">
-    {#each ['key', 'value'] as name, nth (name)}
-      {const text = $derived(visible(record.operation[nth] ?? ''))}
-      <span data-field={name} style:flex-shrink={text.length > SHORT_MAX / 2 ? 1 : 0}>
-        {name} <b class="ui-ellipsis">{text}</b>
-      </span>
-    {/each}
+    <Card entry={{ key, value, record: isSynced ? 'durable' : 'volatile' }} />
     {#if summed > 0 && summed < 1}<i class="sweep" style:--summed="{summed * 100}%"></i>{/if}
   </div>
 </div>
@@ -66,6 +61,7 @@ const checksum = $derived(runningChecksum(log, record, count));
 }
 
 .payload {
+  --card-height: 100%;
   position: relative;
   flex: auto;
 }
@@ -78,7 +74,6 @@ const checksum = $derived(runningChecksum(log, record, count));
   min-width: 2.5rem;
   padding: 1px 1.2cqi 2px;
   background: var(--tint);
-  border: 1px dashed var(--tint-ink);
   font-size: var(--text-min);
   color: var(--tint-ink);
 }
@@ -90,21 +85,6 @@ const checksum = $derived(runningChecksum(log, record, count));
 b {
   max-width: 100%;
   font: 700 clamp(var(--text-label), 2.8cqi, 1.25rem) / 1.2 var(--font-mono);
-}
-
-.long [data-field] {
-  padding-inline: 2px;
-}
-
-.long .payload b {
-  display: -webkit-box;
-  -webkit-box-orient: vertical;
-  -webkit-line-clamp: 2;
-  line-clamp: 2;
-  font-size: var(--text-min);
-  line-height: 1.05;
-  white-space: normal;
-  word-break: break-all;
 }
 
 .bits {
@@ -126,6 +106,7 @@ b {
 /* A changing width would need a layout on each frame. */
 .sweep {
   position: absolute;
+  z-index: 1;
   inset: 0;
   background: linear-gradient(
     to right,

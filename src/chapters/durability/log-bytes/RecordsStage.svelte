@@ -4,6 +4,7 @@
 import type { Snippet } from 'svelte';
 import { followAction } from '../../../kit/draw/follow-action.ts';
 import Log from '../../../kit/draw/Log.svelte';
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
 import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
@@ -50,9 +51,6 @@ let {
   readout,
 }: Props = $props();
 
-/** The position from which the new record is drawn in the log, under the copy that is landing. */
-const LANDS_AT = AT.synced - 0.15;
-
 let tape: HTMLElement | undefined = $state();
 let [tapePx, rowPx] = $state([0, 0]);
 
@@ -60,26 +58,35 @@ const append = $derived(figure.latest === 'append' ? figure.append : undefined);
 const log = $derived(withCopy((append ?? figure).log));
 const recovery = $derived(recoveryOf(figure, DEFAULT_MODE));
 const accepted = $derived(replayedDamage(recovery, log));
-const hasLanded = $derived(position >= LANDS_AT);
 const records = $derived(
   log.records.map((record, index) => {
     const row = rowsOf(log)[index + 1];
     const fate = recovery.replayed.includes(record.offset)
       ? 'kept'
       : row && fateOf(recovery, log, row);
-    const isAwaited = record === append?.record && !hasLanded;
+    const isAwaited = record === append?.record && position < AT.synced;
     const isTorn = fate === 'bad' && recovery.phase === 'opened';
     // The end of the file is visible before recovery has judged any record.
     const missingBytes = record.offset + record.size - log.bytes.length;
     const presumed = missingBytes <= 0 ? 'kept' : missingBytes < record.size ? 'bad' : 'lost';
     const look = FATE_CONCEPTS[isTorn ? 'lost' : (fate ?? presumed)] ?? 'durable';
     const verdict = fate && (record.copyOf === undefined ? FATE_LABELS[fate] : 'invalid');
+    const fields = fieldsOf(log, record);
+    const [key, value] = ['key', 'value'].map((name) => fields.find((one) => one.name === name));
     return {
       ...record,
       isAwaited,
-      concept: isAwaited ? undefined : look,
+      entry: {
+        key: key?.text ?? '',
+        value: record.operation[1] === null ? null : (value?.text ?? ''),
+        record: look,
+      },
+      changes: {
+        'changed-key': key?.bytes.some(isChanged),
+        'changed-value': value?.bytes.some(isChanged),
+      },
       label: isTorn ? 'torn tail' : verdict,
-      fields: fieldsOf(log, record),
+      fields,
       fate,
       isAccepted: accepted.includes(record),
     };
@@ -114,7 +121,7 @@ $effect(() => {
 });
 </script>
 
-<div class={['stage', { quiet: isQuiet && !showsFields }]}>
+<div class="stage">
   {#if record}<RecordCloseUp
       {log}
       {record}
@@ -128,7 +135,7 @@ $effect(() => {
       {position}
       {next}
       power={isCut ? (recovery.phase === 'waiting' ? 'off' : 'restored') : undefined}
-      target={buttons[records.length - 1]?.querySelector<HTMLElement>('.shape') ?? undefined}
+      target={buttons[records.length - 1]?.querySelector<HTMLElement>('.entry') ?? undefined}
     />
   {/if}
   <Medium
@@ -145,8 +152,8 @@ $effect(() => {
         bind:this={tape}
         bind:clientWidth={tapePx}
       >
-        <div class={['row', { unlabeled: isQuiet || append }]} bind:offsetWidth={rowPx}>
-          {#each records as { offset, operation, copyOf, fields, fate, label, isAwaited, concept, isAccepted }, index (offset)}
+        <div class="row" bind:offsetWidth={rowPx}>
+          {#each records as { offset, operation, copyOf, entry, changes, fate, label, isAwaited, isAccepted }, index (offset)}
             <button
               class="ui-pressable"
               type="button"
@@ -165,18 +172,16 @@ $effect(() => {
               onkeydown={(event) => rove(event, tape, 'row', 'button:enabled')}
               bind:this={buttons[index]}
             >
-              <span class="shape ui-center" data-concept={concept}>
-                <span>
-                  <span class="sr-only">Record </span><b>{(copyOf ?? index) + 1}.</b>
-                  {copyOf !== undefined ? 'copy' : operation[1] === null ? 'delete' : 'put'}
+              <span>
+                <span class="sr-only">Record </span><b>{(copyOf ?? index) + 1}.</b>
+                {copyOf !== undefined ? 'copy' : operation[1] === null ? 'delete' : 'put'}
+              </span>
+              <Card {entry} class={changes} />
+              {#if !isQuiet && !append}
+                <span class={{ 'ui-bad': fate === 'bad' || isAccepted }}>
+                  {index === witness ? 'evidence' : isAccepted ? 'replayed' : label}
                 </span>
-                {#each fields.filter(({ name }) => name === 'key' || name === 'value') as { name, text, bytes } (name)}
-                  <b class={['data', { changed: bytes.some(isChanged) }]}>{text}</b>
-                {/each}
-              </span>
-              <span class={['fate', { 'ui-bad': fate === 'bad' || isAccepted }]}>
-                {index === witness ? 'evidence' : isAccepted ? 'replayed' : label}
-              </span>
+              {/if}
             </button>
           {/each}
           {#if witness > 0}
@@ -204,6 +209,7 @@ $effect(() => {
 
 <style>
 .stage {
+  --card-text: clamp(var(--text-min), 2.9cqi, 1.125rem);
   display: grid;
   grid-template: minmax(11.375rem, auto) auto 1.5rem / minmax(0, 1fr); /* also without a record */
   gap: var(--space-2);
@@ -225,16 +231,17 @@ $effect(() => {
   display: grid;
   grid-auto-flow: column;
   grid-auto-columns: minmax(max-content, 1fr);
-  grid-template-rows: 4.5rem;
-  gap: 3px;
+  grid-template-rows: 4.75rem;
+  gap: 2px;
   width: min-content;
   min-width: 100%;
-  padding: 4px;
+  padding: 2px 4px;
 }
 
 button {
   display: grid;
-  grid-template-rows: 1fr 1.125rem;
+  --card-height: auto;
+  grid-template-rows: 1.125rem 1fr 1.125rem;
   min-width: 2.5rem;
   font-size: var(--text-label);
   line-height: 1.125rem;
@@ -260,55 +267,32 @@ button {
   box-shadow: 0 3px 0 var(--ink);
 }
 
-.shape {
-  justify-items: center;
-  padding-inline: 1px;
-  line-height: 1.15;
+button > :global(.entry.entry) {
+  width: auto;
+  padding-inline-start: 1px;
+  line-height: 1.2;
 }
 
 /* The place of the next record. */
 .next,
-.shape:not([data-concept]) {
+button:disabled > :global(.entry.entry) {
   background: none;
   border: 1px dotted var(--line-strong);
+  border-radius: var(--radius);
 }
 
-.shape:not([data-concept]) > * {
+button:disabled > :global(.entry > *) {
   visibility: hidden;
 }
 
 .next {
-  min-width: 2.5rem;
-  margin-block-end: 1.125rem;
+  min-width: 2.25rem;
+  margin-block: 1.125rem;
 }
 
-.unlabeled {
-  .shape {
-    grid-row: span 2;
-    gap: 2px;
-  }
-
-  .fate {
-    display: none;
-  }
-
-  .next {
-    margin: 0;
-  }
-}
-
-.data {
-  font-family: var(--font-mono);
-  font-size: 1.15em;
-  white-space: pre;
-}
-
-/* A delete has no value. */
-.data:nth-child(2):last-child {
-  margin-block-end: 1lh;
-}
-
-.shape[data-concept] .changed {
+button :global(:is(.changed-key > b, .changed-value > span)) {
+  justify-self: center;
+  padding-inline: 2px;
   background: var(--c-corrupt);
   color: var(--on-solid);
 }
@@ -324,45 +308,19 @@ button {
   line-height: 1.3;
 }
 
-/* Before the first press, the disk extends over the row of the client and the memories. */
 @container figure (width >= 38rem) {
   .stage {
-    --top: calc(7.25rem + var(--stage-spare) / 4);
-    --extension: 0rem;
-    grid-template-rows: var(--top) auto 1.5rem;
+    grid-template-rows: calc(7.25rem + var(--stage-spare) / 4) auto 1.5rem;
 
     /* The row's height is fixed, so the frame and the payload must stay side by side. */
     & :global(.close-up .record) {
       --column: 16rem;
     }
-
-    & > :global(.medium) {
-      z-index: 1;
-      margin-block-start: calc(-1 * var(--extension));
-      transition: margin var(--motion-step) var(--motion-ease);
-    }
-  }
-
-  .quiet {
-    --extension: calc(var(--top) + var(--space-2));
-
-    & > :global(.path) {
-      visibility: hidden;
-    }
   }
 
   .row {
-    grid-template-rows: 100%;
-    height: calc(6.75rem + var(--stage-spare) / 2 + var(--extension));
-    transition: height var(--motion-step) var(--motion-ease);
-  }
-
-  .quiet .row {
-    padding-block: var(--space-8);
-  }
-
-  .data {
-    font-size: 1.5em;
+    grid-template-rows: calc(6.5rem + var(--stage-spare) / 2);
+    gap: 6px;
   }
 }
 

@@ -1,5 +1,6 @@
 <script lang="ts">
 // One power cut through two designs. Its line continues to the slider.
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
 import { AFTER, BEFORE, RUNS } from './what-if.ts';
@@ -26,6 +27,10 @@ function describe({ written, overwritten, appended }: (typeof RUNS)[number]): Po
   return { stop: `${100 * written}%`, answer, outcomes };
 }
 </script>
+
+{#snippet cards(values: typeof BEFORE, record?: 'corrupt')}
+  {#each KEYS as key (key)}<Card entry={{ key, value: values[key], record }} isRow />{/each}
+{/snippet}
 
 <WhatIf
   question="What if a sale overwrote its two keys?"
@@ -54,18 +59,13 @@ function describe({ written, overwritten, appended }: (typeof RUNS)[number]): Po
           </div>
         {/each}
       </div>
-      <b class="name log">Append instead</b>
-      <p class="old record ui-center">{'old values,\nuntouched'}</p>
-      <div class="room">
-        <p
-          class="{written < 1 ? 'partial' : 'new'} record ui-center"
-          style:width="{100 * written}%"
-        >
-          {#if written === 1}{textOf(AFTER).replace(
-              ', ',
-              '\n',
-            )}{:else if written > 0}{'partial:\nignored'}{/if}
-        </p>
+      <b class="name log">Append to a log</b>
+      <div class="log-tape">
+        <div class="record">{@render cards(BEFORE)}</div>
+        <div class="record" style:--part={written}>
+          {#if written > 0}{@render cards(AFTER, written < 1 ? 'corrupt' : undefined)}{/if}
+        </div>
+        {#if written > 0 && written < 1}<b>partial:<br />ignored</b>{/if}
       </div>
     </div>
     <div class="cut" style:--written={written}><b class="ui-label">power cut</b></div>
@@ -118,18 +118,34 @@ function describe({ written, overwritten, appended }: (typeof RUNS)[number]): Po
   color: var(--on-solid);
 }
 
-.partial {
-  background: var(--c-lost-wash);
+.log-tape {
+  --card-height: 1.15rem;
+  --card-width: 100%;
+  --card-text: var(--text-min);
+  display: flex;
+  grid-column: 1 / -1;
+  align-items: center;
+  padding-block: 2px;
+  font-size: var(--text-min);
+  line-height: 1.1;
 }
 
+/* The old record ends at the slider's first stop, and the new one at the cut. */
 .record {
-  height: 2.4rem;
-  white-space: pre;
-}
+  display: grid;
+  flex: none;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 1px;
+  width: calc(var(--part) * (100% + 4px - var(--start)));
+  padding-inline: 2px;
 
-.room {
-  outline: 1px dashed var(--line-strong);
-  outline-offset: -1px;
+  &:first-child {
+    width: calc(var(--start) - 4px);
+  }
+
+  & + b {
+    padding-inline-start: var(--space-1);
+  }
 }
 
 .cut {

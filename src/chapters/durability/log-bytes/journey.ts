@@ -14,9 +14,12 @@ export function positionOf({ stage }: Append, progress = 1): number {
   return AT[stage] - 1 + progress;
 }
 
-/** A record counts as cached once most of it is drawn there, but as on disk only after the sync. */
+/** The position at which the sync completes. In the rest of its step, the record enters the log. */
+export const DURABLE_AT = AT.synced - 0.35;
+
+/** A record counts as cached once most of it is drawn there, and as on disk once it is synced. */
 export function placeAt(position: number): Place {
-  if (position >= AT.synced) return 'disk';
+  if (position >= DURABLE_AT) return 'disk';
   return position > AT.written - 0.5 ? 'cache' : 'buffer';
 }
 

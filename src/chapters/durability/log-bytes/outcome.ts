@@ -1,7 +1,6 @@
 // Recovery outcomes derived from the figure's state, for its drawings and sentences.
 
 import { RecordFrame } from '../../../kit/engine.ts';
-import type { Concept } from '../../../kit/play/caption.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { visible } from '../../../kit/worlds/lsm/words.ts';
 import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
@@ -14,12 +13,12 @@ import type { LogState, RecoveryState, WrittenRecord } from './projection.ts';
 export type Fate = 'kept' | 'bad' | 'lost' | 'unread';
 
 /** The visual concept for each fate. Kept records are durable because recovery syncs them. */
-export const FATE_CONCEPTS: Record<Fate, Concept | undefined> = {
+export const FATE_CONCEPTS = {
   kept: 'durable',
   bad: 'corrupt',
   lost: 'lost',
   unread: undefined,
-};
+} as const;
 
 export const FATE_LABELS: Record<Fate, string> = {
   kept: 'valid',

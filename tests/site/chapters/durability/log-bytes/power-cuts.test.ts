@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import {
+  AT,
   forecast,
   interruptionOf,
   placeAt,
@@ -52,10 +53,22 @@ test('a record in the buffer has not been written, and only one on disk has been
 });
 
 test('the forecast follows the record', () => {
-  const counts = [1, 2.4, 2.6, 3.9, 4, 5].map((position) =>
+  const counts = [1, 2.4, 2.6, 3.6, 3.7, 5].map((position) =>
     forecast(SCRIPT, append.record, placeAt(position)).join('-'),
   );
   expect(counts).toEqual(['5-5', '5-5', '5-6', '5-6', '6-6', '6-6']);
+});
+
+test('a record is drawn on its way into the log only if every recovery finds it', () => {
+  const positions = Array.from({ length: 8 * AT.acknowledged + 1 }, (_, nth) => nth / 8);
+  for (const place of new Set(positions.map(placeAt))) {
+    const [lost, kept] = [0, 1].map(
+      (share) => recoveryOf(after(cut(place, share)).state, DEFAULT_MODE).replayed.length,
+    );
+    expect([lost, kept], place).toEqual([place === 'disk' ? 6 : 5, place === 'buffer' ? 5 : 6]);
+  }
+  // The record needs part of the step to travel, and it may not enter the disk before the sync.
+  expect(placeAt(AT.synced - 1 / 8)).toBe('disk');
 });
 
 test('the log continues from what the cut has left', () => {
