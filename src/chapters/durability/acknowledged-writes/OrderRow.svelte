@@ -3,7 +3,9 @@
 // During a step, whatever differs between the step's two states travels to its place.
 import { easeSinInOut, interpolateNumber, scaleLinear } from 'd3';
 import Laptop from '../../../kit/draw/Laptop.svelte';
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import type { Between } from '../../../kit/play/run-player.svelte.ts';
+import type { Entry } from '../../../kit/worlds/lsm/state.ts';
 import type { WriteState } from '../../../kit/worlds/projections/store.ts';
 import { isRejected, type OrdersState, viewOf } from './projection.ts';
 
@@ -14,8 +16,10 @@ interface Props {
   progress: number;
   /** False until the story has reached the order's verdict. */
   isExplained: boolean;
+  /** Set if the disk's own cache is drawn, between the memory and the disk. */
+  hasDiskCache: boolean;
 }
-let { write, state, between, progress, isExplained }: Props = $props();
+let { write, state, between, progress, isExplained, hasDiskCache }: Props = $props();
 
 /** Only labels. Every order has the same value, so that all records have one size. */
 const PURCHASES = ['rye bread', 'two coffees', 'lemon cake', 'a bagel', 'green tea', 'apple pie'];
@@ -31,18 +35,22 @@ const OUTCOMES = {
   broken: 'Guarantee broken',
   gone: 'Lost, never acknowledged',
 };
-const [CLIENT, MEMORY, DISK] = [-1, 0, 1];
+const [CLIENT, MEMORY, DISK_CACHE] = [-1, 0, 1];
 /** The search for a missing order takes the first part of its step, and the verdict follows. */
 const searched = scaleLinear([0, 0.6], [0, 1]).clamp(true);
 const tipPercent = scaleLinear([0.6, 0.85], [100, 0]).clamp(true);
 
+const disk = $derived(hasDiskCache ? DISK_CACHE + 1 : MEMORY + 1);
 const order = $derived(`order ${write.id}`);
 const purchase = $derived(PURCHASES[write.id % PURCHASES.length] as string);
 const to = $derived(viewOf(write.id, state));
 const from = $derived(between && progress < 1 ? viewOf(write.id, between.before) : to);
 const isSubject = $derived(between?.step.focus.includes(`order-${write.id}`) === true);
-const isSyncing = $derived(to.isOnDisk && !from.isOnDisk && !to.verdict);
-const isAtRisk = $derived(!to.verdict && (isSyncing || !to.isOnDisk));
+const isAtRisk = $derived(!to.verdict && !to.isOnDisk && to.record !== 'unstored');
+/** The column from which the log record comes. */
+const source = $derived(
+  from.isOnDisk || to.verdict ? disk : from.record === 'unstored' ? DISK_CACHE : MEMORY,
+);
 const search = $derived(isSubject ? progress : 1);
 
 function travel(start: number, end: number, part = progress): number {
@@ -50,11 +58,10 @@ function travel(start: number, end: number, part = progress): number {
 }
 </script>
 
-{#snippet card(column: number, concept: string, title: string, note: string)}
-  <div class="carrier" style:transform="translateX({column * 100}%)">
-    <div class="shape" data-concept={concept}>
-      <b>{title}</b><span class="sr-only">, {concept}</span><span>{note}</span>
-    </div>
+{#snippet card(column: number, value: string, record?: Entry['record'], key = order)}
+  <div class="carrier" style:--at={column}>
+    <Card entry={{ key, value, record }} />
+    {#if record}<span class="sr-only">{record}</span>{/if}
   </div>
 {/snippet}
 
@@ -62,21 +69,19 @@ function travel(start: number, end: number, part = progress): number {
   <Laptop name="sync: {write.sync}" call="Order {write.id}" {...RESPONSES[from.response]} />
   {#if to.isInMemory && isAtRisk}
     {const note = $derived(to.response === 'error' ? 'sync failed' : purchase)}
-    {@render card(travel(from.isInMemory ? MEMORY : CLIENT, MEMORY), 'volatile', order, note)}
+    {@render card(travel(from.isInMemory ? MEMORY : CLIENT, MEMORY), note, 'volatile')}
   {:else if to.isInMemory && to.verdict}
-    {@render card(travel(from.isInMemory ? MEMORY : DISK, MEMORY), 'copy', 'Recovered', purchase)}
+    {@render card(travel(from.isInMemory ? MEMORY : disk, MEMORY), 'recovered')}
   {:else if to.isInMemory}
     <span class="carrier ui-small ui-soft">copy of {order}</span>
   {/if}
-  {#if isSyncing}
-    {@render card(travel(MEMORY, DISK), 'volatile', order, 'syncing')}
-  {:else if to.record === 'unstored'}
-    {#if state.store.phase !== 'off'}{@render card(DISK, 'volatile', order, 'in disk cache')}{/if}
-  {:else if to.isOnDisk}
-    {@render card(DISK, to.record === 'torn' ? 'corrupt' : 'durable', order, purchase)}
+  {#if to.isOnDisk}
+    {@render card(travel(source, disk), purchase, to.record === 'torn' ? 'corrupt' : 'durable')}
+  {:else if to.record === 'unstored' && state.store.phase !== 'off'}
+    {@render card(travel(source, DISK_CACHE), purchase, 'volatile')}
   {/if}
   {#if from.response !== to.response}
-    <div class="carrier" style:transform="translateX({travel(MEMORY - 0.3, CLIENT + 0.25) * 100}%)">
+    <div class="carrier" style:--at={travel(MEMORY - 0.3, CLIENT + 0.25)}>
       <b class="reply">{to.response === 'error' ? 'error' : 'OK'}</b>
     </div>
   {:else if isSubject && between?.step.name === 'Timer'}
@@ -84,7 +89,7 @@ function travel(start: number, end: number, part = progress): number {
   {/if}
   {#if to.verdict && to.verdict !== 'kept' && isExplained}
     {#if tipPercent(search) > 0}
-      {@render card(travel(CLIENT + 0.5, DISK, searched(search)), 'sought', `${order}?`, purchase)}
+      {@render card(travel(CLIENT + 0.5, disk, searched(search)), purchase, 'lost', `${order}?`)}
     {/if}
     <p class="outcome" style:--tip="{tipPercent(search)}%">
       <b>{isRejected(write, state.store) ? 'Rejected' : OUTCOMES[to.verdict]}</b>
@@ -97,6 +102,7 @@ function travel(start: number, end: number, part = progress): number {
 li {
   display: grid;
   grid-template: minmax(0, 1fr) / var(--columns);
+  column-gap: var(--space-1);
   line-height: 1.15;
   text-align: center;
 }
@@ -110,31 +116,18 @@ li > :global(.client) {
 
 .carrier,
 .timer {
+  --card-height: min(2.75rem, 100%);
+  --card-width: 11rem;
+  --card-text: 1em;
   display: grid;
   grid-area: 1 / 2;
+  grid-template: 100% / 100%;
   place-items: center;
-}
+  transform: translateX(calc(var(--at, 0) * (100% + var(--space-1))));
 
-.shape,
-.outcome {
-  display: grid;
-  place-content: center;
-  width: min(86%, 11rem);
-  height: min(2.75rem, 100%);
-
-  & > span {
-    font-size: var(--text-min);
+  & > :global(.entry) {
+    max-width: 80%;
   }
-}
-
-[data-concept='copy'] {
-  --tone: var(--c-durable);
-  background: var(--c-durable-wash);
-}
-
-[data-concept='sought'] {
-  --tone: var(--c-lost);
-  border-style: dotted;
 }
 
 .reply {
@@ -160,12 +153,19 @@ li > :global(.client) {
 .outcome {
   --base: calc(var(--tip) + var(--space-3));
   z-index: 1;
-  grid-area: 1 / 2 / auto / 4;
+  display: grid;
+  grid-area: 1 / 2 / auto / -1;
+  place-content: center;
   place-self: center end;
   width: calc(100% + 3px);
+  height: min(2.75rem, 100%);
   background: var(--wrong);
   color: var(--on-solid);
   clip-path: polygon(var(--tip) 50%, var(--base) 0, 100% 0, 100% 100%, var(--base) 100%);
+}
+
+.outcome span {
+  font-size: var(--text-min);
 }
 
 [data-outcome='gone'] .outcome {

@@ -6,7 +6,7 @@ import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import OrderRow from './OrderRow.svelte';
 import Plug from './Plug.svelte';
-import { clientWrites } from './projection.ts';
+import { clientWrites, unsyncedIn } from './projection.ts';
 import type { acknowledgedWrites } from './scenario.ts';
 
 interface Props {
@@ -20,11 +20,16 @@ const ROWS_MAX = 6;
 
 const { between } = $derived(player);
 const state = $derived(between?.after ?? player.state);
-const { store, lies } = $derived(state);
+const { store, lies, unstored } = $derived(state);
 const writes = $derived(clientWrites(store).slice(-ROWS_MAX));
 const hiddenCount = $derived(clientWrites(store).length - writes.length);
 const isOff = $derived(store.phase === 'off');
-const note = $derived(store.phase === 'refused' ? 'the store won’t open' : 'fast, needs power');
+const hasDiskCache = $derived(lies || Boolean(unstored?.length));
+const note = $derived.by(() => {
+  if (store.phase === 'refused') return 'won’t open';
+  const { length } = unsyncedIn(store);
+  return length > 0 ? `${length} not synced` : 'needs power';
+});
 
 /** The steps of a restart share one state, so an order's verdict waits for the step about it. */
 const unexplained = $derived.by(() => {
@@ -44,6 +49,7 @@ function progressOf(id: number): number {
 
 <div
   class={['orders', { compact: isCompact }]}
+  style:--media={hasDiskCache ? 3 : 2}
   style:--rows={Math.max(writes.length, isCompact ? 3 : 4)}
 >
   <div class="clients">
@@ -51,17 +57,19 @@ function progressOf(id: number): number {
     <b class="ui-note">{hiddenCount > 0 ? `↑ ${plural(hiddenCount, 'more order')}` : 'Clients'}</b>
   </div>
   <Medium kind="memory" {note} {isOff} />
-  <Medium
-    kind="disk"
-    name={lies ? 'Lying disk' : 'Disk'}
-    note={lies ? 'only caches data' : 'slow, keeps data'}
-  />
+  {#if hasDiskCache}
+    <Medium kind="memory" name="Disk cache" note="not stored" part="disk-cache" {isOff} />
+  {/if}
+  <Medium kind="disk" name={lies ? 'Lying disk' : 'Disk'}>
+    <b class="log-tape">Log</b>
+  </Medium>
   <ol aria-label="Orders">
     {#each writes as write (write.id)}
       <OrderRow
         {write}
         {state}
         {between}
+        {hasDiskCache}
         progress={progressOf(write.id)}
         isExplained={!unexplained.includes(`order-${write.id}`)}
       />
@@ -72,7 +80,7 @@ function progressOf(id: number): number {
 <style>
 .orders {
   --density: var(--rows);
-  --columns: repeat(3, minmax(0, 1fr));
+  --columns: repeat(calc(var(--media) + 1), minmax(0, 1fr));
   position: relative;
   display: grid;
   grid-template-columns: var(--columns);
@@ -91,6 +99,22 @@ function progressOf(id: number): number {
   margin-inline-end: calc(-1 * var(--space-1));
   line-height: 1;
   text-align: center;
+}
+
+/* The tape runs downward, so it is closed at the top. */
+.log-tape {
+  position: absolute;
+  inset: 1.5rem 6% 0;
+  border-width: 4px var(--stroke) 0;
+  border-style: solid;
+  border-color: var(--ink);
+  font-size: var(--text-label);
+  line-height: 1rem;
+  text-align: center;
+}
+
+.orders :global([data-medium='disk']) {
+  position: relative;
 }
 
 ol {
@@ -119,7 +143,7 @@ ol {
 @container figure (width < 40rem) {
   .orders {
     --machine-text: var(--text-min);
-    --columns: minmax(5.75rem, 5fr) repeat(2, minmax(0, 6fr));
+    --columns: minmax(5.75rem, 5fr) repeat(var(--media), minmax(0, 6fr));
     height: min(20rem, var(--stage-room, 100rem) - 3.5rem);
     font-size: var(--text-min);
   }
@@ -127,6 +151,11 @@ ol {
   .orders :global(.medium) {
     padding-inline: 3px;
     letter-spacing: -0.02em;
+  }
+
+  /* Four columns leave no room for the icons. */
+  .orders:has(:global([data-part='disk-cache'])) :global(.medium svg) {
+    display: none;
   }
 }
 </style>

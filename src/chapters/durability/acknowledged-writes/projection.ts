@@ -86,6 +86,13 @@ export function recordOf(write: WriteState, { logs, files }: StoreState): Segmen
   return RECORD_STATES.find((state) => states.includes(state)) ?? 'lost';
 }
 
+/** Returns the orders that are only in the page cache. */
+export function unsyncedIn(store: StoreState): WriteState[] {
+  return clientWrites(store).filter(
+    (write) => !write.fate && /volatile|asked/.test(recordOf(write, store)),
+  );
+}
+
 /** The copies of an order, and what its client and recovery know about it. */
 export interface OrderView {
   readonly response: Acknowledgment;
@@ -100,14 +107,15 @@ export interface OrderView {
 export function viewOf(id: number, { store, unstored }: OrdersState): OrderView {
   const write = store.writes[id];
   const logged = write ? recordOf(write, store) : 'sent';
+  const record = logged === 'durable' && unstored?.includes(id) ? 'unstored' : logged;
   const isRunning = store.phase === 'running';
   const isCached = isRunning && !write?.fate && logged !== 'sent';
   const isInserted = store.memtable.some(({ key }) => key === write?.operations[0]?.[0]);
   return {
     response: write ? acknowledgmentOf(write) : 'waiting',
-    record: logged === 'durable' && unstored?.includes(id) ? 'unstored' : logged,
+    record,
     isInMemory: isCached || (isInserted && store.phase !== 'refused'),
-    isOnDisk: write?.fate !== 'lost' && (logged === 'durable' || logged === 'torn'),
+    isOnDisk: write?.fate !== 'lost' && (record === 'durable' || record === 'torn'),
     verdict: write && isRunning ? verdictOf(write, store) : undefined,
   };
 }

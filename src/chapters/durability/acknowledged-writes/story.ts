@@ -12,6 +12,7 @@ import {
   isRejected,
   type OrdersState,
   recordOf,
+  unsyncedIn,
   writesWithVerdict,
 } from './projection.ts';
 import { IDLE_MS, type OrdersAction, type OrdersEvent, SYNC_EVERY_BYTES } from './world.ts';
@@ -38,13 +39,6 @@ export function narrate(passage: OrdersPassage): StepDrafts {
   if (action.do === 'restart') return restarted(passage);
   if (action.do === 'cut') return [erased(passage.before)];
   return entries.map((entry) => passage.stepAt(entry, 'disk'));
-}
-
-/** Returns the orders that are only in the page cache. */
-function unsyncedIn(store: StoreState): WriteState[] {
-  return clientWrites(store).filter(
-    (write) => !write.fate && /volatile|asked/.test(recordOf(write, store)),
-  );
 }
 
 function erased({ store, unstored }: OrdersPassage['before']): StepDraft {
@@ -129,6 +123,7 @@ function syncStep(passage: OrdersPassage): StepDraft | undefined {
   const writes = unsyncedIn(store);
   return {
     at,
+    legs: [at], // the order enters the disk only once it is durable
     name: 'Sync',
     phrase: lies
       ? 'The sync reaches only the disk’s cache'

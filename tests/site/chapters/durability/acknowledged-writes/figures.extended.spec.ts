@@ -43,16 +43,16 @@ test('the plug cuts the power, and each verdict appears with its step', { tag: '
     ['Acknowledged, but lost', 'Lost, never acknowledged'],
   ]) {
     await press(button(figure, 'Step forward'), hasTouch);
-    await expect(figure.getByText('Recovered', { exact: true })).toHaveCount(2);
+    await expect(figure.getByText('recovered', { exact: true })).toHaveCount(2);
     await expect(verdicts).toHaveText(shown);
   }
-  await expect(figure.locator('[data-part="order-3"] .shape')).toHaveCount(0);
+  await expect(figure.locator('[data-part="order-3"] .entry')).toHaveCount(0);
 });
 
 test('a recovered order travels from the disk to memory', async ({ page }) => {
   const figure = await open(page, 'promise');
   for (const name of ['Cut the power', 'Turn it on again']) await button(figure, name).click();
-  const copy = figure.locator('[data-part="order-2"] [data-concept="copy"]');
+  const copy = figure.locator('[data-part="order-2"] .entry', { hasText: 'recovered' });
   await restInside(figure, 'Recover');
   const halfway = (await copy.boundingBox())!;
   await toTheEnd(figure);
@@ -146,10 +146,12 @@ test('a power cut empties a lying disk’s cache', { tag: '@phone' }, async ({ p
   await press(figure.getByRole('radio', { name: 'full' }), hasTouch);
   await press(button(figure, 'Write an order'), hasTouch);
   await toTheEnd(figure);
-  await expect(figure.getByText('in disk cache')).toBeVisible();
+  const cached = figure.locator('.entry[data-concept="volatile"]');
+  await expect(cached).toBeVisible();
+  await expect(figure.locator('.entry[data-concept="durable"]')).toHaveCount(0);
   await press(button(figure, 'Cut the power'), hasTouch);
   await expect(captionOf(figure)).toContainText('disk’s cache');
-  await expect(figure.getByText('in disk cache')).toHaveCount(0);
+  await expect(cached).toHaveCount(0);
 });
 
 test('a cue suggests the power cut only after the store has replied', async ({ page }) => {

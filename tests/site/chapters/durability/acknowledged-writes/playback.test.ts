@@ -2,7 +2,10 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { DeferredSync } from '../../../../../engine/api/local/deferred-sync.ts';
-import { viewOf } from '../../../../../src/chapters/durability/acknowledged-writes/projection.ts';
+import {
+  unsyncedIn,
+  viewOf,
+} from '../../../../../src/chapters/durability/acknowledged-writes/projection.ts';
 import { acknowledgedWrites } from '../../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
 import {
   IDLE_MS,
@@ -65,7 +68,7 @@ test.for<[OrdersAction, string[]]>([
 test.for([
   [3000, 'gone'],
   [5000, 'lost'],
-  [7000, 'lost'],
+  [7000, 'kept'],
   [9000, 'kept'],
 ] as const)(
   '%i ms into a repeated write with sync normal, a power cut leaves it %s',
@@ -81,6 +84,53 @@ test.for([
     expect(viewOf(2, player.state).verdict).toBe(verdict);
   },
 );
+
+const FULL = { do: 'write', sync: 'full' } as const;
+
+test.for<[string, OrdersAction[]]>([
+  ['full', [FULL]],
+  ['normal', [NORMAL]],
+  ['none', [{ do: 'write', sync: 'none' }]],
+  ['full on a lying disk', [{ do: 'lie', lies: true }, FULL]],
+])('at every event of a write with sync %s, Disk holds what recovery finds', ([, actions]) => {
+  const before = resultOfRun(acknowledgedWrites, actions.slice(0, -1)).entries.length;
+  const { entries } = resultOfRun(acknowledgedWrites, actions);
+  for (let after = 1; after <= entries.length - before; after++) {
+    const state = entries
+      .slice(0, before + after)
+      .reduce(acknowledgedWrites.project, acknowledgedWrites.initial);
+    const { isOnDisk, record } = viewOf(1, state);
+    // The order is drawn in memory from the next event, which identifies the appended record.
+    const isAppending = entries[before + after - 1]?.event.type === 'file.append';
+    const isCached = isAppending || record === 'unstored' || unsyncedIn(state.store).length > 0;
+    const [lost, kept] = (['nothing', 'everything'] as const).map((survive) => {
+      const crash = [
+        { ...CUT, after },
+        { ...RESTART, survive },
+      ];
+      return viewOf(1, resultOfRun(acknowledgedWrites, [...actions, ...crash]).state).verdict;
+    });
+    expect([lost === 'kept', kept === 'kept'], `after ${after}`).toEqual([
+      isOnDisk,
+      isOnDisk || isCached,
+    ]);
+  }
+});
+
+test('an order travels into Disk only if a power cut would keep it', () => {
+  const drawn = [1000, 2100, 3000, 3900, 5000].map((ms) => {
+    const player = emptyPlayer();
+    player.act(FULL);
+    watch(player, ms);
+    const { isOnDisk } = viewOf(1, player.between?.after ?? player.state);
+    player.act(CUT);
+    player.act(RESTART);
+    watch(player);
+    expect(viewOf(1, player.state).verdict === 'kept', `at ${ms} ms`).toBe(isOnDisk);
+    return isOnDisk;
+  });
+  expect(new Set(drawn).size).toBe(2);
+});
 
 test('the engine’s timer fires after the pause that the figure names', () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
