@@ -1,12 +1,15 @@
 <script lang="ts">
 // The accounts' pages in memory, in the journal or log, and in the database file.
+import Log from '../../../kit/draw/Log.svelte';
 import Card from '../../../kit/draw/lsm/Card.svelte';
 import PageBox from '../../../kit/draw/sqlite/PageBox.svelte';
 import PageMap from '../../../kit/draw/sqlite/PageMap.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import type { journal } from './scenario.ts';
-import { AMOUNT, BALANCES, copiesBetween, type Slot, shownRange, TOTAL } from './state.ts';
+import { AMOUNT, BALANCES, copiesBetween, type Slot, shownRange, slotsOf, TOTAL } from './state.ts';
 import { dollars } from './story.ts';
+
+type Place = 'cache' | 'log' | 'database';
 
 let { player }: { player: PlayerOf<typeof journal> } = $props();
 
@@ -17,23 +20,28 @@ const {
   memory: cached,
   dirty,
   files,
+  stored,
   lost,
   response,
   audit,
 } = $derived(player.state);
 
+/** Describes a journal or log that has no page on the disk. */
 const LOG_NOTES = {
   absent: 'does not exist',
-  unsynced: 'not synced',
-  synced: 'durable',
+  unsynced: 'nothing synced yet',
+  synced: 'empty',
   deleted: 'deleted, but the directory is not synced',
 };
-const logNote = $derived(
-  mode === 'WAL' && files.log.slots.length === 0 ? 'empty' : LOG_NOTES[files.log.status],
+const logSlots = $derived([...stored.log, ...lost]);
+const [first, end] = $derived(shownRange([...files.log.slots, ...lost]));
+const frames = $derived(
+  end - first < logSlots.length ? `, frames ${first + 1}–${end} of ${logSlots.length}` : '',
 );
-const logSlots = $derived([...files.log.slots, ...lost]);
-const [first, end] = $derived(shownRange(logSlots));
 const isDown = $derived(phase === 'off' || phase === 'recovery');
+
+const isUnsynced = (file: 'log' | 'database', index: number): boolean =>
+  slotsOf(files, file)[index]?.status === 'volatile';
 
 /** Returns the money that has left or entered a leaf, which identifies the version of the page. */
 function movedIn(page: Slot['page']): number[] {
@@ -45,14 +53,16 @@ const versions = $derived(
   new Set(
     [
       ...cached,
-      ...[...files.database, ...files.log.slots.slice(0, files.log.validCount)].map(
-        ({ page }) => page,
-      ),
+      ...[
+        ...files.database,
+        ...stored.database,
+        ...files.log.slots.slice(0, files.log.validCount),
+      ].map((slot) => slot?.page),
     ].flatMap(movedIn),
   ),
 );
 
-function noteOf({ page, status, isCommit }: Partial<Slot>, place: string): string {
+function noteOf({ page, status, isCommit }: Partial<Slot>, place: Place): string {
   if (status === 'stale' || status === 'lost') return status;
   if (place === 'cache') return status ? 'dirty' : '';
   if (place === 'database' && page?.kind === 'leaf' && versions.size > 1)
@@ -62,50 +72,56 @@ function noteOf({ page, status, isCommit }: Partial<Slot>, place: string): strin
 </script>
 
 <!-- The frames that do not fit are drawn edge on. -->
-{#snippet edges(slots: readonly Partial<Slot>[])}
-  {#if slots.length > 0}
-    <div class="edges" style:--count={slots.length}>
-      {#each slots as { status }, index (index)}
+{#snippet edges(slots: readonly (Partial<Slot> | undefined)[])}
+  {const present = $derived(slots.filter((slot) => slot !== undefined))}
+  {#if present.length > 0}
+    <div class="edges" style:--count={present.length}>
+      {#each present as { status }, index (index)}
         <i data-concept={status === 'stale' ? 'lost' : status}></i>
       {/each}
     </div>
   {/if}
 {/snippet}
 
-{#snippet row(place: 'cache' | 'log' | 'database', slots: readonly Partial<Slot>[])}
+{#snippet box(place: Place, slot: Partial<Slot>, part: string)}
+  {const { page, status } = $derived(slot)}
+  {const fate = $derived(status === 'stale' ? 'lost' : status)}
+  {const isTorn = $derived(page ? page.kind === 'corrupt' : status === 'durable')}
+  <PageBox
+    number={page?.number}
+    place={place === 'log' ? 'journal' : place}
+    concept={isTorn && fate !== 'lost' ? 'corrupt' : fate}
+    note={noteOf(slot, place)}
+    {part}
+  >
+    {#each page?.rows ?? [] as [name, balance] (name)}
+      {const record = $derived(fate === 'lost' ? fate : undefined)}
+      <Card entry={{ key: String(name), value: `$${balance}`, record }} />
+    {:else}
+      <span>
+        {page
+          ? { header: 'header', branch: 'root', corrupt: 'torn', leaf: '' }[page.kind]
+          : 'partial'}
+      </span>
+    {/each}
+  </PageBox>
+{/snippet}
+
+{#snippet row(place: Place, slots: readonly (Partial<Slot> | undefined)[])}
   {const [from, to] = $derived(place === 'log' ? [first, end] : [0, slots.length])}
-  <div class={['row', { empty: slots.length === 0 }, { tall: mode === 'OFF' }]} data-part={place}>
+  <div
+    class={['row', { frames: place === 'log', tall: mode === 'OFF' }]}
+    data-part={place === 'log' ? undefined : place}
+  >
     {@render edges(slots.slice(0, from))}
     {#each slots.slice(from, to) as slot, index (from + index)}
-      {const { page, status } = $derived(slot)}
-      {const fate = $derived(status === 'stale' ? 'lost' : status)}
-      {const isTorn = $derived(page ? page.kind === 'corrupt' : status === 'durable')}
-      <PageBox
-        number={page?.number}
-        place={place === 'log' ? 'journal' : place}
-        concept={isTorn && fate !== 'lost' ? 'corrupt' : fate}
-        note={noteOf(slot, place)}
-        part="{place}-{from + index}"
-      >
-        {#each page?.rows ?? [] as [name, balance], sequence (sequence)}
-          <Card
-            entry={{
-              key: String(name),
-              value: `$${balance}`,
-              sequence,
-              ...(fate === 'lost' && { record: 'lost' }),
-            }}
-          />
-        {:else}
-          <span>
-            {page
-              ? { header: 'header', branch: 'root', corrupt: 'torn', leaf: '' }[page.kind]
-              : 'incomplete'}
-          </span>
-        {/each}
-      </PageBox>
+      {const isReplaced = $derived(place !== 'cache' && isUnsynced(place, from + index))}
+      {#if slot}{@render box(place, slot, `${isReplaced ? 'old' : place}-${from + index}`)}{/if}
     {/each}
     {@render edges(slots.slice(to))}
+    {#if place === 'log' && !slots.some(Boolean)}<p>
+        {LOG_NOTES[mode === 'WAL' ? 'synced' : files.log.status]}
+      </p>{/if}
   </div>
 {/snippet}
 
@@ -113,7 +129,7 @@ function noteOf({ page, status, isCommit }: Partial<Slot>, place: string): strin
   {player}
   {copiesBetween}
   memoryNote="buffer pool"
-  diskNote={mode === 'OFF' ? 'no journal' : `synchronous = ${synchronous}`}
+  diskNote={mode === 'OFF' ? 'no journal' : `synchronous = ${synchronous}${frames}`}
   isOff={phase === 'off'}
 >
   {#snippet client()}
@@ -140,42 +156,55 @@ function noteOf({ page, status, isCommit }: Partial<Slot>, place: string): strin
       cached.map((page) => ({ page, ...(dirty.includes(page.number) && { status: 'volatile' }) })),
     )}
   {/snippet}
+  {#snippet unsynced()}
+    <div class={['row frames', { tall: mode === 'OFF' }]}>
+      {@render edges(files.log.slots.slice(0, first).filter((_, at) => isUnsynced('log', at)))}
+      {#each ['log', 'database'] as const as file (file)}
+        {#each slotsOf(files, file) as slot, index (index)}
+          {#if isUnsynced(file, index) && (file === 'database' || index >= first)}
+            {@render box(file, slot, `${file}-${index}`)}
+          {/if}
+        {/each}
+      {/each}
+    </div>
+  {/snippet}
   {#snippet disk()}
     {#if mode !== 'OFF'}
-      <p>
-        <b>{mode === 'WAL' ? 'Write-ahead log' : 'Rollback journal'}</b>
-        {logNote}{#if end - first < logSlots.length}, frames {first + 1}–{end} of {logSlots.length}{/if}
-      </p>
-      {@render row('log', logSlots)}
+      <Log name={mode === 'WAL' ? 'Log' : 'Journal'}>{@render row('log', logSlots)}</Log>
     {/if}
-    <p>
-      <b>Database file</b>
-      {files.database.some(({ status }) => status === 'volatile') ? 'not synced' : 'durable'}
-    </p>
-    {@render row('database', files.database)}
+    <p><b>Database file</b></p>
+    {@render row('database', stored.database)}
   {/snippet}
 </PageMap>
 
 <style>
 .row {
-  --card-height: calc(1.85rem + var(--spare) / 5);
+  --card-height: calc(1.65rem + var(--spare) / 6);
   display: grid;
   grid-template-columns: repeat(2, minmax(3.25rem, 1fr)) repeat(2, minmax(0, 3fr));
   gap: 1%;
-  height: calc(var(--card-height) + 1.35rem);
-  border-radius: var(--radius);
+  height: calc(var(--card-height) + 1.2rem);
 }
 
-[data-part='log'] {
+.frames {
   display: flex;
+  align-items: center;
+
+  & > :global(.page-box) {
+    flex: 0 1 max(21%, 5.5rem);
+  }
 }
 
-[data-part='log'] > :global(.page-box) {
-  flex: 0 1 max(21%, 5.5rem);
+/* A narrow page shows only the account that changes. */
+@container (width < 4.5rem) {
+  .frames :global(.entry + .entry) {
+    display: none;
+  }
 }
 
 .edges {
   display: flex;
+  align-self: stretch;
   flex: 0 100 min(var(--count) * 2%, 12%); /* shrinks before the frames do */
   gap: min(2px, 30% / var(--count));
   min-width: 5px;
@@ -188,15 +217,11 @@ i {
 }
 
 .tall {
-  --card-height: 3.25rem;
-}
-
-.empty {
-  border: 1px dotted var(--line-strong);
+  --card-height: 2.5rem;
 }
 
 p {
   font-size: var(--text-min);
-  line-height: 1.2rem;
+  line-height: 1rem;
 }
 </style>

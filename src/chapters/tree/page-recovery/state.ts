@@ -101,6 +101,8 @@ export interface BankState {
   readonly memory: readonly Page[];
   readonly dirty: readonly number[];
   readonly files: Files;
+  /** The slots on the disk, which keep their old pages while a write is not synced. */
+  readonly stored: Readonly<Record<keyof Files, readonly (Slot | undefined)[]>>;
   /** The slots that the last power cut removed from the end of the journal or log. */
   readonly lost: readonly Slot[];
   /** Set if a checkpoint has copied the whole log, so that the next transfer overwrites it. */
@@ -119,6 +121,7 @@ export const EMPTY: BankState = {
   memory: [],
   dirty: [],
   files: { database: [], log: { slots: [], validCount: 0, status: 'absent' } },
+  stored: { database: [], log: [] },
   lost: [],
   isLogCopied: false,
   acknowledged: 0,
@@ -128,6 +131,19 @@ export function project(
   state: BankState,
   { event }: Pick<Recorded<BankEvent>, 'event'>,
 ): BankState {
+  const next = applied(state, event);
+  const kept = (file: keyof Files) =>
+    slotsOf(next.files, file).map((slot, index) =>
+      slot.status === 'volatile' ? state.stored[file][index] : slot,
+    );
+  return { ...next, stored: { database: kept('database'), log: kept('log') } };
+}
+
+export function slotsOf(files: Files, file: keyof Files): readonly Slot[] {
+  return file === 'log' ? files.log.slots : files.database;
+}
+
+function applied(state: BankState, event: BankEvent): BankState {
   switch (event.type) {
     case 'bank.open':
     case 'bank.set':
@@ -199,13 +215,13 @@ export function slotOf({
   file,
   slot,
 }: FileCall & { readonly files: Files }): Slot | undefined {
-  return (file === 'log' ? files.log.slots : files.database)[slot ?? -1];
+  return slotsOf(files, file)[slot ?? -1];
 }
 
 /** The places from which each place receives pages, most likely first. */
 const SOURCES = { cache: ['log', 'database'], log: ['cache'], database: ['log', 'cache'] } as const;
 
-/** Returns the names of the slots that have received a page, and of an identical page elsewhere. */
+/** Returns the names of the slots that have received a page, and of the places that it came from. */
 export function copiesBetween(
   before: BankState,
   after: BankState,
@@ -213,6 +229,11 @@ export function copiesBetween(
   const [old, now] = [versionsOf(before), versionsOf(after)];
   return (['cache', 'log', 'database'] as const).flatMap((place) =>
     now[place].flatMap((version, index) => {
+      const isSynced =
+        place !== 'cache' &&
+        slotsOf(before.files, place)[index]?.status === 'volatile' &&
+        slotsOf(after.files, place)[index]?.status === 'durable';
+      if (isSynced) return { part: `${place}-${index}`, from: 'unsynced' };
       if (!version || version === old[place][index]) return [];
       const source = SOURCES[place].find((one) => old[one].includes(version));
       if (!source) return [];

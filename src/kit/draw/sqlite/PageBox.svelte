@@ -73,8 +73,12 @@ p {
   color: var(--on-solid);
 }
 
-.page-box:is([data-concept='volatile'], [data-concept='lost']) {
+.page-box[data-concept='volatile'] {
   border: 2px dashed var(--tone);
+}
+
+.page-box[data-concept='lost'] {
+  border-style: dotted;
 }
 
 .body {

@@ -5,6 +5,7 @@ import type { Snippet } from 'svelte';
 import type { Between } from '../../play/run-player.svelte.ts';
 import Medium from '../Medium.svelte';
 import { type Trip, travel } from '../travel.svelte.ts';
+import Unsynced from '../Unsynced.svelte';
 
 interface Props {
   player: { readonly state: S; readonly leg: Pick<Between<S>, 'before' | 'progress'> | undefined };
@@ -13,6 +14,8 @@ interface Props {
   client: Snippet;
   memory: Snippet;
   memoryNote: string;
+  /** The pages that the files have received, but no sync has stored. */
+  unsynced?: Snippet;
   disk: Snippet;
   diskNote: string;
   isOff?: boolean;
@@ -23,6 +26,7 @@ let {
   client,
   memory,
   memoryNote,
+  unsynced,
   disk,
   diskNote,
   isOff = false,
@@ -37,12 +41,14 @@ const before = $derived(player.leg?.before);
 >
   <p data-part="client"><b>Client</b>{@render client()}</p>
   <Medium kind="memory" note={memoryNote} {isOff} children={memory} />
+  {#if unsynced}<Unsynced children={unsynced} />{/if}
   <Medium kind="disk" note={diskNote} children={disk} />
 </div>
 
 <style>
 .pages {
   --gap: 5px;
+  --unsynced-wrap: normal;
   --card-text: var(--text-label);
   /* The height beyond that of the smallest window, which the drawing may use. */
   --spare: clamp(0rem, var(--stage-room, 0rem) - 21.5rem, 8rem);
@@ -58,6 +64,15 @@ p {
   font-size: var(--text-label);
   line-height: 1.6rem;
   white-space: nowrap;
+}
+
+.pages :global(.log-tape.log-tape) {
+  padding-block: 1px;
+}
+
+.pages > :global(.unsynced.unsynced) {
+  padding-block: 1px;
+  margin-bottom: calc(-1 * var(--gap));
 }
 
 .pages > :global(.medium.medium) {
