@@ -1,6 +1,6 @@
 <script lang="ts">
 // Draws the inside of server B: its records in memory and on disk, and the response that it holds
-// back until the two agree. A record travels for as long as its sync, or its recovery, takes.
+// back until the two agree. A record approaches the disk during its sync, and enters it at the end.
 import { wordOf } from '../../../kit/draw/logs/layout.ts';
 import Medium from '../../../kit/draw/Medium.svelte';
 import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
@@ -27,6 +27,8 @@ const LAYOUT: RaftLayout = {
     [B, C],
   ],
 };
+/** The part of the way from the memory to the disk at which a record touches the disk's edge. */
+const EDGE = 0.35;
 const SYNC_TICKS_MAX = ms(5);
 /** The events after which B starts to write or to read its disk. */
 const CAUSES = ['raft.vote', 'raft.role', 'raft.append', 'node.start'];
@@ -70,7 +72,7 @@ function recordsOf({ term, vote, lastIndex }: SavedView): string[] {
 
 <!-- `shift` is the distance from the records' places, in units of that from the memory to the disk. -->
 {#snippet records(texts: readonly string[], concept: string, shift = 0)}
-  {#each texts as text, at (at)}
+  {#each texts as text, at (`${at} ${text}`)}
     {const area = $derived(at === 0 ? '1 / 1 / 2 / 3' : `2 / ${at}`)}
     {#if text}<p
         class="record shape"
@@ -90,22 +92,15 @@ function recordsOf({ term, vote, lastIndex }: SavedView): string[] {
         <div class="inside" style:--fall={fall}>
           <Medium kind="memory" isOff={isDown}>
             {#if isRecovering(voter)}
-              {@render records(onDisk, 'volatile', 1 - progress)}
+              {@render records(onDisk, 1 - progress > EDGE ? 'durable' : 'volatile', 1 - progress)}
             {:else}
               {@render records(inMemory, 'volatile')}
               <p class="leader">leader: {voter.leader ? letterOf(voter.leader) : 'unknown'}</p>
+              {@render records(unsynced, isDown ? 'lost' : 'volatile', EDGE * progress)}
             {/if}
           </Medium>
           <b>{held ? 'sync →' : isRecovering(voter) ? '← read' : ''}</b>
-          <Medium kind="disk">
-            {@render records(onDisk, 'durable')}
-            {#if isDown}{@render records(unsynced, 'lost', (progress - 1) * (1 - fall) - fall / 2)}
-            {:else if !isRecovering(voter)}{@render records(
-                unsynced,
-                'volatile',
-                progress - 1,
-              )}{/if}
-          </Medium>
+          <Medium kind="disk">{@render records(onDisk, 'durable')}</Medium>
         </div>
       {:else}
         {role === 'candidate' ? role : status}
@@ -155,7 +150,15 @@ function recordsOf({ term, vote, lastIndex }: SavedView): string[] {
   translate: calc(var(--shift) * (50cqw - var(--space-2) + var(--lane) / 2));
 }
 
-.record:not([data-concept='durable']),
+.inside :global([data-medium='disk'] .record) {
+  transition: translate var(--motion-step) var(--motion-ease);
+
+  @starting-style {
+    translate: -100%;
+  }
+}
+
+.inside :global([data-medium='memory'] .record),
 .leader {
   z-index: 1;
   transform: translateY(calc(var(--fall) * 1.5em)) rotate(calc(var(--fall) * 8deg));

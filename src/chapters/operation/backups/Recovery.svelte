@@ -1,8 +1,7 @@
 <script lang="ts">
 // Draws the latest statement, the replicas, the archive and the restored copy, from top to bottom.
 import type { Snippet } from 'svelte';
-import Cells from '../../../kit/draw/Cells.svelte';
-import type { Cell } from '../../../kit/draw/cell.ts';
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import Server from '../../../kit/draw/Server.svelte';
 import Statement from '../../../kit/draw/sql/Statement.svelte';
@@ -22,16 +21,23 @@ const countOf = ({ length }: readonly Order[]) =>
 const note = $derived(
   copy ? `as of ${log[copy.until]?.time}: ${countOf(copy.orders)}` : 'none yet',
 );
-
-function cellsOf(orders: readonly Order[]): Cell[] {
-  return placedIds(player.state).map((id) => ({
-    key: `order-${id}`,
-    label: `#${id}`,
-    detail: choices && statusIn(orders, id),
-    concept: statusIn(orders, id) ? 'durable' : 'lost',
-  }));
-}
 </script>
+
+{#snippet cards(orders: readonly Order[], label: string)}
+  <div class="ui-cells" role="group" aria-label={label}>
+    {#each placedIds(player.state) as id (id)}
+      {const status = $derived(statusIn(orders, id))}
+      <Card
+        entry={{
+          key: `#${id}`,
+          ...(choices && status && { value: status }),
+          record: status ? 'durable' : 'lost',
+        }}
+        part="order-{id}"
+      />
+    {/each}
+  </div>
+{/snippet}
 
 <div class={['recovery ui-stack ui-narrow', { detailed: choices }]}>
   {#if !choices}
@@ -44,7 +50,7 @@ function cellsOf(orders: readonly Order[]): Cell[] {
       {const orders = $derived(replicas[index] ?? [])}
       {const label = $derived(plural(orders.length, 'order'))}
       <Server {node} {label} part="replica" {...choices && { name: 'Cluster' }}>
-        <div class="orders"><Cells label="Orders" cells={cellsOf(orders)} /></div>
+        <div class="orders">{@render cards(orders, 'Orders')}</div>
       </Server>
     {/each}
   </div>
@@ -54,7 +60,7 @@ function cellsOf(orders: readonly Order[]): Cell[] {
       {#if choices}
         {@render choices()}
       {:else if copy}
-        <Cells label="Restored orders" cells={cellsOf(copy.orders)} />
+        {@render cards(copy.orders, 'Restored orders')}
       {/if}
     </div>
   </Medium>
@@ -67,14 +73,10 @@ function cellsOf(orders: readonly Order[]): Cell[] {
   --rows: 2;
 }
 
-.recovery :global(.ui-cell) {
+.recovery :global(.entry-card.entry-card) {
   width: var(--width);
-  min-height: var(--height);
+  height: var(--height);
   padding: 0;
-}
-
-.recovery :global(.ui-cell b) {
-  background: none;
 }
 
 .sent :global(.text) {

@@ -8,6 +8,7 @@ await prepare(repair);
 <script lang="ts">
 // Exercise: choose the point of a restore and the rows to copy back, so that no valid change is lost.
 import type { Snippet } from 'svelte';
+import { hueOf } from '../../../kit/draw/lsm/layout.ts';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { withChecked } from '../../../kit/ui/checkboxes.ts';
 import { checkRepair } from './check.ts';
@@ -56,7 +57,7 @@ function actions(player: ShopPlayer) {
         {const orders = $derived(player.state.copy?.orders ?? [])}
         {const ids = $derived(orders.map(({ id }) => id))}
         {#each orders as { id, status } (id)}
-          <label class="ui-cell shape" data-concept="durable">
+          <label class="ui-cell entry-card" style:--hue={hueOf(`#${id}`)}>
             <b>
               <input
                 type="checkbox"
@@ -79,6 +80,5 @@ function actions(player: ShopPlayer) {
 input {
   margin: 0 3px 0 0;
   vertical-align: -2px;
-  color-scheme: light;
 }
 </style>

@@ -1,5 +1,6 @@
 <script lang="ts">
 // One run of an incident: three servers with their disks, and the client's requests below them.
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import Server from '../../../kit/draw/Server.svelte';
 import ServerRow from '../../../kit/draw/ServerRow.svelte';
@@ -32,7 +33,10 @@ const kib = (bytes: number) => Math.round(bytes / 1024);
         isDown={status === 'down' || status === 'evicted'}
         warning={status === 'rejected' ? status : undefined}
       >
-        <Medium kind="disk"><p>{label || '–'}</p></Medium>
+        {const [key = '', value] = $derived(label.split(' = '))}
+        <Medium kind="disk">
+          {#if value}<Card entry={{ key, value }} isRow />{:else}<p>{label || '–'}</p>{/if}
+        </Medium>
       </Server>
     {/each}
   </ServerRow>
@@ -65,8 +69,14 @@ const kib = (bytes: number) => Math.round(bytes / 1024);
 .run {
   --gap: var(--space-1);
   --row: 1.5rem;
+  --card-height: 1.1rem;
+  --card-width: 100%;
   --server-gap: 6px;
   font-size: var(--text-label);
+}
+
+p {
+  line-height: var(--card-height);
 }
 
 .requests {

@@ -1,7 +1,9 @@
 <script lang="ts">
 // The end of the write-ahead log: the latest INSERT's record, with each part drawn to scale.
 import Log from '../../../kit/draw/Log.svelte';
+import { hueOf } from '../../../kit/draw/lsm/layout.ts';
 import Medium from '../../../kit/draw/Medium.svelte';
+import Unsynced from '../../../kit/draw/Unsynced.svelte';
 import { cssPercent } from '../../../kit/ui/format.ts';
 import { type RowsState, recordParts } from './projection.ts';
 
@@ -12,45 +14,56 @@ let { state }: { state: RowsState } = $props();
 
 const { record, fate, tornAtBytes } = $derived(state);
 const isTorn = $derived(tornAtBytes !== undefined);
-const status = $derived(
-  isTorn ? `torn after ${tornAtBytes}` : fate === 'durable' ? 'synced' : 'not synced',
-);
+const isUnsynced = $derived(fate === 'volatile' && !isTorn);
+const status = $derived(isTorn ? `torn after ${tornAtBytes}` : fate === 'lost' ? fate : 'synced');
 </script>
 
-<Medium
-  kind="disk"
-  note={record ? `one new record, ${record.length} bytes, ${status}` : 'earlier records not shown'}
->
-  <Log --log-height="3.25rem">
-    {#if record}
-      <p
-        class="shape"
-        data-concept={isTorn ? 'corrupt' : fate}
-        data-part="record"
-        style:width={cssPercent(record.length, SCALE_BYTES)}
+{#snippet parts({ length }: Uint8Array)}
+  <p data-part="record" style:width={cssPercent(length, SCALE_BYTES)}>
+    {#each recordParts(state) as { name, offset, sizeBytes }, place (place)}
+      <span
+        class={['ui-center', place > 0 && fate !== 'lost' ? 'entry-card' : 'shape']}
+        data-concept={isUnsynced ? fate : undefined}
+        style:flex-grow={sizeBytes}
+        style:--hue={hueOf(name)}
       >
-        {#each recordParts(state) as { name, offset, sizeBytes }, place (place)}
-          <span class="ui-center" style:flex-grow={sizeBytes}>
-            {#if offset + sizeBytes <= (tornAtBytes ?? Infinity)}<b>{name}</b>{sizeBytes} B{/if}
-          </span>
-        {/each}
-        {#if tornAtBytes !== undefined}
-          <span class="missing ui-center" style:left={cssPercent(tornAtBytes, record.length)}>
-            missing
-          </span>
-        {/if}
-      </p>
+        {#if offset + sizeBytes <= (tornAtBytes ?? Infinity)}<b>{name}</b>{sizeBytes} B{/if}
+      </span>
+    {/each}
+    {#if tornAtBytes !== undefined}
+      <span class="missing ui-center" style:left={cssPercent(tornAtBytes, length)}>missing</span>
     {/if}
-  </Log>
-</Medium>
+  </p>
+{/snippet}
+
+<div style:--unsynced-wrap="normal">
+  <Unsynced>
+    <div class="room">
+      {#if record && isUnsynced}{@render parts(record)}{/if}
+    </div>
+  </Unsynced>
+  <Medium
+    kind="disk"
+    note={record && !isUnsynced
+      ? `one new record, ${record.length} bytes, ${status}`
+      : 'earlier records not shown'}
+  >
+    <Log --log-height="0">
+      <div class="room">
+        {#if record && !isUnsynced}{@render parts(record)}{/if}
+      </div>
+    </Log>
+  </Medium>
+</div>
 
 <style>
+.room,
 p {
   position: relative;
   display: flex;
-  height: 2.5rem;
-  font-size: var(--text-label);
-  line-height: 1.2;
+  height: 1.75rem;
+  font-size: var(--text-min);
+  line-height: 1;
 }
 
 span {
@@ -59,8 +72,8 @@ span {
   text-align: center;
 }
 
-span + span {
-  border-inline-start: 1px solid;
+[data-concept='volatile'] {
+  border: var(--stroke) dashed var(--tone);
 }
 
 .missing {

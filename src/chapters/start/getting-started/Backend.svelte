@@ -1,5 +1,6 @@
 <script lang="ts">
 // One backend of the comparison: the keys that a scan returns, above the files that hold them.
+import Log from '../../../kit/draw/Log.svelte';
 import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import Table from '../../../kit/draw/Table.svelte';
@@ -16,13 +17,13 @@ interface Props {
 let { name, isVolatile, contents }: Props = $props();
 
 const CARDS_MAX = 100;
-const NOUNS: Record<string, string> = { wal: 'Log', table: 'Table' };
+const DATA_KINDS = ['wal', 'table'];
 
 /** Memory starts empty, but storage may hold keys from an earlier visit. */
 const unknown = $derived(contents === undefined && !isVolatile ? 'Not open yet' : undefined);
 const files = $derived(contents?.files ?? []);
 const dataFiles = $derived(
-  Object.keys(NOUNS).flatMap((kind) => files.filter((file) => file.kind === kind).reverse()),
+  DATA_KINDS.flatMap((kind) => files.filter((file) => file.kind === kind).reverse()),
 );
 </script>
 
@@ -44,20 +45,24 @@ const dataFiles = $derived(
     <div data-keys>{@render cards(contents?.keys ?? [], unknown ?? 'No keys')}</div>
     <b class="ui-small">Files</b>
     {#each dataFiles as file (`${file.name} ${file.sizeBytes}`)}
-      <Table
-        name={NOUNS[file.kind] ?? ''}
-        note="{file.name}, {file.sizeBytes}&nbsp;B"
-        concept={isVolatile ? 'volatile' : 'durable'}
-        part={file.kind}
-      >
-        {@render cards(file.entries, 'No records')}
-      </Table>
+      {const note = $derived(`${file.name}, ${file.sizeBytes}\u00a0B`)}
+      {#if file.kind === 'wal'}
+        <Log part="wal">
+          <div><span class="ui-note">{note}</span>{@render cards(file.entries, 'No records')}</div>
+        </Log>
+      {:else}
+        <Table name="Table" {note} concept={isVolatile ? 'volatile' : 'durable'} part="table">
+          {@render cards(file.entries, 'No records')}
+        </Table>
+      {/if}
     {:else}
       <span class="ui-note">{unknown ?? 'The first write creates a log.'}</span>
     {/each}
     <div class="others ui-row">
-      {#each files.filter(({ kind }) => !(kind in NOUNS)) as file (file.name)}
-        <span class="ui-note" translate="no">{file.name}, {file.sizeBytes} B</span>
+      {#each files.filter(({ kind }) => !DATA_KINDS.includes(kind)) as file (file.name)}
+        <span class={['ui-note', { 'manifest-sheet': file.kind === 'manifest' }]} translate="no">
+          {file.name}, {file.sizeBytes} B
+        </span>
       {/each}
     </div>
   </div>

@@ -1,5 +1,6 @@
 <script lang="ts">
 // Draws a memtable: how full it is, and its keys in order, each with its versions, newest first.
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import type { TransactionName } from '../../../kit/worlds/database/state.ts';
 import type { MemtableView } from './store.ts';
 import { isSameTransaction, isWrittenBy, keyName, type Write } from './writes.ts';
@@ -33,15 +34,11 @@ const isFollowed = ({ transaction }: Write) => isSameTransaction(transaction, fo
         versions.filter((write, index) => index < VERSIONS_MAX || isFollowed(write)),
       )}
       <li class="ui-row">
-        <span class="field" data-field="key">{keyName(key)}</span>
         {#each shown as write, index (index)}
-          <span
-            class={index === 0 ? 'field' : 'ui-mono ui-note'}
-            data-field={index === 0 ? 'value' : undefined}
-            data-followed={isFollowed(write) ? '' : undefined}
-          >
-            {write.value}
-          </span>
+          {const mark = $derived(isFollowed(write) ? '' : undefined)}
+          {#if index === 0}
+            <Card entry={{ key: keyName(key), value: write.value }} isRow data-followed={mark} />
+          {:else}<span class="ui-note" data-followed={mark}>{write.value}</span>{/if}
         {/each}
         {#if shown.length < versions.length}<span class="ui-note">…</span>{/if}
       </li>
@@ -75,9 +72,6 @@ ul {
 
 li {
   --gap: var(--space-1);
-}
-
-.field {
-  font-size: var(--text-label);
+  --card-height: 1.4rem;
 }
 </style>

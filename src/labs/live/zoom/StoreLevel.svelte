@@ -3,8 +3,9 @@
 // the memtable and the SSTables.
 
 import LevelTree from '../../../kit/draw/LevelTree.svelte';
-import LogRow from '../../../kit/draw/LogRow.svelte';
+import Log from '../../../kit/draw/Log.svelte';
 import { shortBytes } from '../../../kit/draw/level-tree.ts';
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import type { TransactionName } from '../../../kit/worlds/database/state.ts';
 import { NO_LEVELS } from '../../../kit/worlds/projections/levels.ts';
 import ChapterLink from './ChapterLink.svelte';
@@ -12,7 +13,7 @@ import { valuePlace } from './file-part.ts';
 import type { FilePlace, Instant, ZoomPath } from './instant.ts';
 import MemtableKeys from './MemtableKeys.svelte';
 import { keyScaleOf, storeOf, type WalRecord, whereaboutsOf } from './store.ts';
-import { isWrittenBy, writeText } from './writes.ts';
+import { isWrittenBy, keyName } from './writes.ts';
 
 interface Props {
   instant: Instant;
@@ -23,6 +24,7 @@ interface Props {
 let { instant, node, followed, onopen }: Props = $props();
 
 const RECORDS = 3;
+const WRITES_MAX = 2;
 
 const store = $derived(storeOf(instant, node));
 const { wal, walFile, memtable, tables } = $derived(store);
@@ -35,33 +37,18 @@ const own = $derived(wal.find(({ writes }) => isWrittenBy(writes, followed)));
 const shown = $derived(
   wal.slice(0, own ? Math.max(wal.indexOf(own) + 2, RECORDS) : undefined).slice(-RECORDS),
 );
-const records = $derived(
-  shown.map((record) => ({
-    key: keyOf(record),
-    offset: record.offset,
-    size: record.size,
-    concept: record.isDurable ? ('durable' as const) : ('volatile' as const),
-    label: labelOf(record),
-  })),
-);
 
 const levels = $derived({
   ...NO_LEVELS,
   levels: NO_LEVELS.levels.map((_, level) => tables.filter((table) => table.level === level)),
 });
 
-function labelOf({ writes }: WalRecord): string {
-  const lines = writes.map(writeText);
-  return (lines.length > 2 ? [lines[0], `${lines.length - 1} more`] : lines).join('\n');
-}
-
 function openFile(place: FilePlace | undefined): void {
   if (place) onopen({ transaction: followed, node, place });
 }
 
-function openRecord(key: string): void {
-  const record = shown.find((one) => keyOf(one) === key);
-  openFile(record === own ? found?.wal : record && (valuePlace(instant, node, record) ?? record));
+function openRecord(record: WalRecord): void {
+  openFile(record === own ? found?.wal : (valuePlace(instant, node, record) ?? record));
 }
 
 function openTable(number: number): void {
@@ -88,24 +75,34 @@ function openTable(number: number): void {
   {/if}
 </div>
 <ol class="ui-stack">
-  <li class="wal">
+  <li>
     <p class="label ui-row ui-note">
       <ChapterLink chapter="durability/log-bytes" text="Write-ahead log" />
-      <span>
-        <span class="concept" data-concept="durable">synced</span> or
-        <span class="concept" data-concept="volatile">not yet</span>
-      </span>
     </p>
-    {#if records.length > 0}
-      <LogRow
-        {records}
-        label={walFile ?? 'the log'}
-        current={own && keyOf(own)}
-        onselect={({ key }) => openRecord(key)}
-      />
-    {:else}
-      <p class="ui-note empty">No writes since the last flush.</p>
-    {/if}
+    <Log --log-height="4rem">
+      <div class="records" role="group" aria-label="Records of {walFile ?? 'the log'}">
+        {#each shown as record (keyOf(record))}
+          {const { writes, isDurable, offset } = $derived(record)}
+          <button
+            class="ui-pressable"
+            type="button"
+            data-followed={record === own ? '' : undefined}
+            onclick={() => openRecord(record)}
+          >
+            {#each writes.slice(0, writes.length > WRITES_MAX ? 1 : WRITES_MAX) as { key, value }}
+              <Card
+                entry={{ key: keyName(key), value, record: isDurable ? 'durable' : 'volatile' }}
+                isRow
+              />
+            {/each}
+            {#if writes.length > WRITES_MAX}<span>{writes.length - 1} more</span>{/if}
+            <span class="ui-small">{isDurable ? `byte ${offset}` : 'not synced'}</span>
+          </button>
+        {:else}
+          <p class="ui-note">No writes since the last flush.</p>
+        {/each}
+      </div>
+    </Log>
   </li>
   <li>
     <p class="label ui-row ui-note">
@@ -154,22 +151,21 @@ function openTable(number: number): void {
   min-height: 4rem;
 }
 
-.wal :global(.log) {
-  flex-wrap: nowrap;
+.records {
+  --card-width: 100%;
+  --card-height: 1.15rem;
+  display: flex;
+  gap: var(--space-2);
 }
 
-.wal :global(.log > li) {
-  flex: 0 1 calc((100% - 2 * var(--space-1)) / 3);
-  min-width: 0;
-}
-
-.wal :global(.offset::before) {
-  content: 'byte ';
-}
-
-.wal :global(.box) {
+.records button {
+  display: grid;
+  flex: 0 1 30%;
+  grid-template-columns: minmax(0, 1fr);
+  gap: 1px;
+  min-height: var(--target);
   font-size: var(--text-min);
-  white-space: pre;
+  line-height: var(--card-height);
 }
 
 .tables :global(.levels[data-slim]) {

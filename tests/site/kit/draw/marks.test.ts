@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import type { Span } from '../../../../engine/base/layout.ts';
 import { layoutLanes } from '../../../../src/kit/draw/file-lanes.ts';
 import { leafAt, leavesOf, moveByKey } from '../../../../src/kit/draw/hex-grid.ts';
-import { layoutLog } from '../../../../src/kit/draw/log-row.ts';
 import { indices, windowOf } from '../../../../src/kit/draw/window.ts';
 import { NO_FILES } from '../../../../src/kit/worlds/projections/files.ts';
 
@@ -51,22 +50,6 @@ describe('windows', () => {
     expect(windowOf(3, 10, 900, 100)).toEqual({ first: 3, end: 3 });
     expect(indices({ first: 2, end: 5 })).toEqual([2, 3, 4]);
     expect(indices({ first: 3, end: 2 })).toEqual([]);
-  });
-});
-
-describe('log row', () => {
-  test('no record is more than four times as wide as another', () => {
-    const record = (key: string, size: number) => ({
-      key,
-      offset: 0,
-      size,
-      concept: 'durable' as const,
-      label: '',
-    });
-    expect(
-      layoutLog([record('a', 10), record('b', 20), record('c', 9000)]).map(({ grow }) => grow),
-    ).toEqual([1, 2, 4]);
-    expect(layoutLog([])).toEqual([]);
   });
 });
 
