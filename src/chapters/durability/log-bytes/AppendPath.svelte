@@ -39,7 +39,7 @@ const SPANS = {
 const CACHE_NOTES = { buffer: 'the OS’s memory', cache: 'not synced', disk: 'keeps a copy' };
 const [[, SENT], [, CONFIRMED]] = [SPANS.send, SPANS.confirm];
 
-let [client, buffer, cache]: (HTMLElement | undefined)[] = $state([]);
+let [client, buffer, cache, entrance]: (HTMLElement | undefined)[] = $state([]);
 
 /** Returns the completed part of a motion. */
 const phase = (span: readonly number[]): number => ramp(position, span);
@@ -96,6 +96,7 @@ const stage = $derived(
       part="cache"
       isOff={power === 'off'}
     />
+    <div class="entrance" bind:this={entrance}></div>
     <div class="rest" style:filter="grayscale({phase(SPANS.land)})" bind:this={cache}>
       {@render record(position >= AT.written)}
     </div>
@@ -114,7 +115,7 @@ const stage = $derived(
         class="ui-center"
         {@attach along({
           from: buffer,
-          to: cache?.querySelector('.frame') ?? cache,
+          to: entrance,
           span: SPANS.sync,
         })}
       >
@@ -181,6 +182,13 @@ const stage = $derived(
   position: absolute;
   inset: 1.875rem var(--space-2) var(--space-2) auto;
   max-width: min(100% - var(--space-4), 78cqi - 2.75rem);
+}
+
+/* The sync request stops here, beside the record. */
+.entrance {
+  position: absolute;
+  inset: 1.875rem auto var(--space-2) 0;
+  width: 3rem;
 }
 
 .fill {

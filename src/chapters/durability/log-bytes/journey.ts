@@ -15,7 +15,7 @@ export function positionOf({ stage }: Append, progress = 1): number {
 }
 
 /** The position at which the sync completes. In the rest of its step, the record enters the log. */
-export const DURABLE_AT = AT.synced - 0.35;
+export const DURABLE_AT = AT.synced - 0.4;
 
 /** A record counts as cached once most of it is drawn there, and as on disk once it is synced. */
 export function placeAt(position: number): Place {

@@ -53,7 +53,7 @@ test('a record in the buffer has not been written, and only one on disk has been
 });
 
 test('the forecast follows the record', () => {
-  const counts = [1, 2.4, 2.6, 3.6, 3.7, 5].map((position) =>
+  const counts = [1, 2.4, 2.6, 3.5, 3.7, 5].map((position) =>
     forecast(SCRIPT, append.record, placeAt(position)).join('-'),
   );
   expect(counts).toEqual(['5-5', '5-5', '5-6', '5-6', '6-6', '6-6']);
