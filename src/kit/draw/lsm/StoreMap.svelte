@@ -164,7 +164,14 @@ function noteOf(place: Place, entries: readonly Entry[]): readonly string[] {
 {#snippet entryIn(place: Place, entry: Entry, isStripe = false, kind: string = place.kind)}
   {const isHidden = $derived(entry.sequence < (newest.get(entry.key) ?? 0))}
   {const part = $derived(partOf(place, entry))}
-  <Card {entry} {kind} part={left.includes(place) ? vacated(part) : part} {isStripe} {isHidden} />
+  {const record = $derived(entry.record ?? (kind === 'unsynced' ? 'volatile' : undefined))}
+  <Card
+    entry={{ ...entry, record }}
+    {kind}
+    part={left.includes(place) ? vacated(part) : part}
+    {isStripe}
+    {isHidden}
+  />
 {/snippet}
 
 {#snippet files(name: string, places: readonly Place[], widths: number[], level?: number)}
