@@ -110,3 +110,24 @@ test('a tear ruins either account’s page, and the caption says when a tear is 
     `"The torn write happened to leave every page well formed. SQLite has no journal, so it uses the file as it is."`,
   );
 });
+
+test.for(['overwrite', 'journal', 'wal'] as const)(
+  '%s: at every call, Disk shows the pages that remain if all unsynced writes are lost',
+  { tags: 'extended' },
+  (name) => {
+    const scenario = SCENARIOS[name];
+    const actions = [TRANSFER, ...(name === 'wal' ? [CHECKPOINT] : [])];
+    for (const [last, events] of execute(machine, [SETUPS[name], ...actions]).entries())
+      for (let after = 1; last > 0 && after <= events.length; after++) {
+        const { entries } = resultOfRun(scenario, [
+          ...actions.slice(0, last),
+          ...crash('none', after),
+        ]);
+        const restart = entries.findIndex(({ event }) => event.type === 'bank.restart');
+        const [drawn, found] = [restart, restart + 1].map((end) =>
+          entries.slice(0, end).reduce(scenario.project, scenario.initial),
+        );
+        expect(drawn?.stored.database, `after ${after}`).toEqual(found?.files.database);
+      }
+  },
+);
