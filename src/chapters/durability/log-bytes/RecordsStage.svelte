@@ -23,7 +23,7 @@ import {
 } from './outcome.ts';
 import { type LogBytesState, recoveryOf } from './projection.ts';
 import RecordCloseUp from './RecordCloseUp.svelte';
-import { fieldsOf, isChanged, withCopy } from './record-view.ts';
+import { type FieldView, fieldsOf, isChanged, isMissing, withCopy } from './record-view.ts';
 import { DEFAULT_MODE, WRITES } from './world.ts';
 
 interface Props {
@@ -54,6 +54,10 @@ let {
 let tape: HTMLElement | undefined = $state();
 let [tapePx, rowPx] = $state([0, 0]);
 
+/** A card shows what the file holds now, or what it has lost. */
+const textOf = (field: FieldView | undefined, written: string): string =>
+  field && !field.bytes.some(isMissing) ? field.text : written;
+
 const append = $derived(figure.latest === 'append' ? figure.append : undefined);
 const log = $derived(withCopy((append ?? figure).log));
 const recovery = $derived(recoveryOf(figure, DEFAULT_MODE));
@@ -71,14 +75,15 @@ const records = $derived(
     const presumed = missingBytes <= 0 ? 'kept' : missingBytes < record.size ? 'bad' : 'lost';
     const look = FATE_CONCEPTS[isTorn ? 'lost' : (fate ?? presumed)] ?? 'durable';
     const verdict = fate && (record.copyOf === undefined ? FATE_LABELS[fate] : 'invalid');
+    const [writtenKey, written] = record.operation;
     const fields = fieldsOf(log, record);
     const [key, value] = ['key', 'value'].map((name) => fields.find((one) => one.name === name));
     return {
       ...record,
       isAwaited,
       entry: {
-        key: key?.text ?? '',
-        value: record.operation[1] === null ? null : (value?.text ?? ''),
+        key: textOf(key, writtenKey),
+        value: written && textOf(value, written),
         record: look,
       },
       changes: {
