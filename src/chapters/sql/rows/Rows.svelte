@@ -43,7 +43,7 @@ function listOf(state: RowsState, column?: string): RowListData {
 
 <Figure scenario={rows} question="Where does a row go?" storyPresses={3} stageHeight="21rem">
   {#snippet stage({ state })}
-    <div class="ui-stack">
+    <div class="ui-stack" style:--gap="5px">
       <!-- Non-breaking spaces keep the values on one line. -->
       <Statement text={state.statement.replaceAll(', ', ',\u00a0')} />
       <Medium kind="memory" isOff={state.isOff}>
