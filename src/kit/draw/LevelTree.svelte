@@ -1,9 +1,9 @@
 <script lang="ts">
 // Draws the levels of an LSM tree, with each table as a box spanning its key range. A compaction's
-// inputs are hatched, and its outputs are dashed until they are installed. A step highlights a box
-// as `table-7`. Set `--levels-height` on an ancestor to fit any number of rows into that height.
+// inputs are hatched, and its outputs are hollow until the manifest lists them. A step highlights a
+// box as `table-7`.
 import { cssPercent, sizeText } from '../ui/format.ts';
-import type { LevelsState, LevelTable } from '../worlds/projections/levels.ts';
+import type { LevelsState } from '../worlds/projections/levels.ts';
 import { layoutLevels, type PlaceOfKey, type TableBox } from './level-tree.ts';
 
 interface Props {
@@ -11,22 +11,14 @@ interface Props {
   place: PlaceOfKey;
   /** Levels down to this one are drawn even if empty. */
   deepest?: number;
-  /** Replaces `deepest` with a list of levels. */
-  shown?: readonly number[] | undefined;
   level0Rows?: number;
   /** The second row of a deeper level is for pending tables. */
   levelRows?: 1 | 2;
-  /** Returns a level's target size, if known. */
-  targetBytes?: (level: number) => number | undefined;
-  /** Gives each level a bar for its size, which this many bytes fill, inside its target's outline. */
-  bytesMax?: number;
   /** The selected tables. The boxes are buttons only if `onpick` is set. */
   picked?: readonly number[];
   onpick?: ((table: number) => void) | undefined;
   /** Numbers of the tables that the current event refers to. */
   current?: readonly number[];
-  /** The inputs of the current compaction that are replaced but not yet deleted. */
-  replaced?: readonly LevelTable[];
   /** Uses compact boxes, and omits the axis. */
   slim?: boolean;
 }
@@ -34,46 +26,31 @@ let {
   state,
   place,
   deepest = 2,
-  shown,
   level0Rows = 4,
   levelRows = 2,
-  targetBytes,
-  bytesMax,
   picked = [],
   onpick,
   current = [],
-  replaced = [],
   slim = false,
 }: Props = $props();
 
 /** Minimum width that keeps a table visible and clickable. */
 const WIDTH_MIN = 0.02;
 
-const { lanes, boxes, rows } = $derived(
-  layoutLevels(state, shown ?? [...Array(deepest + 1).keys()], level0Rows, levelRows, replaced),
-);
+const { lanes, boxes } = $derived(layoutLevels(state, deepest, level0Rows, levelRows));
 
 const titleOf = ({ number, level, entries, size, smallestKey, largestKey }: TableBox) =>
   `table ${number}: level ${level}, ${entries} entries, ${size} bytes, from ${smallestKey} to ${largestKey}`;
 </script>
 
 {#if !slim}
-  <p class="axis ui-note"><span>{bytesMax ? 'size' : ''}</span><span>← key range →</span></p>
+  <p class="axis ui-note">← key range →</p>
 {/if}
-<div class="levels" data-slim={slim ? '' : undefined} style:--rows={rows}>
+<div class="levels" data-slim={slim ? '' : undefined}>
   {#each lanes as { level, rows: span, bytes } (level)}
-    {const target = $derived(targetBytes?.(level))}
     <p class="level" style:--span={span}>
       <b>level {level}</b>
-      <span class="ui-note">
-        {sizeText(bytes)}
-        {#if target}<span class="target">of {sizeText(target)}</span>{/if}
-      </span>
-      {#if bytesMax}
-        <span class="size" style:--bar={cssPercent(bytes, bytesMax)}>
-          {#if target}<i style:width={cssPercent(target, bytesMax)}></i>{/if}
-        </span>
-      {/if}
+      <span class="ui-note">{sizeText(bytes)}</span>
     </p>
   {/each}
   <div class="keys">
@@ -88,7 +65,7 @@ const titleOf = ({ number, level, entries, size, smallestKey, largestKey }: Tabl
         aria-label={titleOf(box)}
         aria-pressed={onpick && picked.includes(box.number)}
         onclick={() => onpick?.(box.number)}
-        data-concept={box.role === 'pending' ? 'volatile' : 'durable'}
+        data-concept="durable"
         data-role={box.role}
         data-part="table-{box.number}"
         data-current={current.includes(box.number) ? '' : undefined}
@@ -107,7 +84,7 @@ const titleOf = ({ number, level, entries, size, smallestKey, largestKey }: Tabl
 <style>
 .levels {
   --box: 1.75rem;
-  --pitch: calc(var(--levels-height, var(--rows) * (var(--box) + 4px)) / var(--rows));
+  --pitch: calc(var(--box) + 4px);
   position: relative;
   font-size: var(--text-min);
   line-height: 1.2;
@@ -118,14 +95,9 @@ const titleOf = ({ number, level, entries, size, smallestKey, largestKey }: Tabl
 }
 
 .axis {
-  display: grid;
-  grid-template-columns: var(--label-width, 4rem) 1fr;
+  margin-inline-start: var(--label-width, 4rem);
   font-size: var(--text-min);
   line-height: 1.2;
-  white-space: nowrap;
-}
-
-.axis > :last-child {
   text-align: center;
   border-inline: 1px solid var(--line-strong);
 }
@@ -141,18 +113,6 @@ const titleOf = ({ number, level, entries, size, smallestKey, largestKey }: Tabl
   white-space: nowrap;
 }
 
-.size {
-  display: grid;
-  width: 100%;
-  height: var(--bar-height, clamp(3px, var(--span) * var(--pitch) - 19px, 0.7rem));
-  overflow: hidden;
-  background: linear-gradient(90deg, var(--ink-soft) var(--bar), transparent 0);
-}
-
-.size > i {
-  border: 1px solid var(--ink-soft);
-}
-
 .keys {
   position: absolute;
   inset: 0 0 0 var(--label-width, 4rem);
@@ -164,7 +124,7 @@ const titleOf = ({ number, level, entries, size, smallestKey, largestKey }: Tabl
   top: 3px;
   display: grid;
   place-items: center start;
-  height: min(var(--pitch) - 5px, var(--box-max, 100rem));
+  height: calc(var(--pitch) - 5px);
   padding: 0;
   container: table / inline-size;
   box-shadow: 0 0 0 1px var(--surface);
@@ -192,8 +152,9 @@ button.box {
   background: var(--tone);
 }
 
-[data-role='replaced'] {
-  opacity: 0;
+.box[data-role='pending'] {
+  background: var(--wash);
+  color: var(--ink);
 }
 
 [aria-pressed='true'] {

@@ -14,8 +14,7 @@ import type { LevelsState, LevelTable } from '../worlds/projections/levels.ts';
 export interface TableBox extends LevelTable {
   /** Counted from the top of the drawing. */
   readonly row: number;
-  /** A replaced input fades into the output level until its file is deleted. */
-  readonly role: 'live' | 'input' | 'pending' | 'replaced';
+  readonly role: 'live' | 'input' | 'pending';
 }
 
 export interface LevelLane {
@@ -29,23 +28,22 @@ export interface LevelLane {
 export type PlaceOfKey = (key: string) => number;
 
 /**
- * Lays out the `shown` levels, plus any others that are in use.
+ * Lays out the levels down to `deepest`, plus any others that are in use.
  * @param level0Rows rows reserved for level 0, so that lower levels stay put as it fills
  */
 export function layoutLevels(
   { levels, waiting, compaction }: LevelsState,
-  shown: readonly number[],
+  deepest: number,
   level0Rows: number,
   levelRows: number,
-  replaced: readonly LevelTable[],
-): { lanes: LevelLane[]; boxes: TableBox[]; rows: number } {
+): { lanes: LevelLane[]; boxes: TableBox[] } {
   const lanes: LevelLane[] = [];
   const boxes: TableBox[] = [];
   let row = 0;
   for (const [level, tables] of levels.entries()) {
     const pending = waiting.filter((table) => table.level === level);
     const all = [...pending, ...tables];
-    if (all.length === 0 && !shown.includes(level)) continue;
+    if (all.length === 0 && level > deepest) continue;
     const rows = level === 0 ? Math.max(level0Rows, all.length) : levelRows;
     for (const [index, table] of all.entries()) {
       const isPending = index < pending.length;
@@ -54,13 +52,11 @@ export function layoutLevels(
       const role = isPending ? 'pending' : isInput ? 'input' : 'live';
       boxes.push({ ...table, row: row + offset, role });
     }
-    if (level === compaction?.outputLevel)
-      boxes.push(...replaced.map((table): TableBox => ({ ...table, row, role: 'replaced' })));
     lanes.push({ level, row, rows, bytes: tables.reduce((sum, { size }) => sum + size, 0) });
     row += rows;
   }
   // Reordering the elements would cancel their transitions.
-  return { lanes, boxes: boxes.sort((a, b) => a.number - b.number), rows: row };
+  return { lanes, boxes: boxes.sort((a, b) => a.number - b.number) };
 }
 
 /** Formats a byte count compactly: `812 B`, `3.4 kB`, `1.2 MB`. */

@@ -1,140 +1,147 @@
-<script lang="ts" module>
-// The figure of two trees, which compares leveled and tiered compaction on the same writes.
-import { prepare } from '../../../kit/play/history.ts';
-import { compaction, SETUP } from './trees-scenario.ts';
-
-await prepare(compaction); // the script takes about a second to run on a phone
-</script>
-
 <script lang="ts">
-import LevelTree from '../../../kit/draw/LevelTree.svelte';
+// The figure of two trees, which compares leveled and tiered compaction on the same writes. Between
+// the stores, a pile for each collects the tables that its compactions have written.
+import { interpolateNumber, sum } from 'd3';
 import Medium from '../../../kit/draw/Medium.svelte';
+import { ramp } from '../../../kit/draw/ramp.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
-import { rerunWith } from '../../../kit/play/settings.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { capitalize, cssPercent } from '../../../kit/ui/format.ts';
-import SelectField from '../../../kit/ui/SelectField.svelte';
-import { bytesOf, costsOf, factor } from './trees-projection.ts';
-import { POLICIES, type Policy, runLimitOf } from './trees-world.ts';
-import { keyCountOf, numberOf } from './workload.ts';
+import RadioRow from '../../../kit/ui/RadioRow.svelte';
+import SlabStore from './SlabStore.svelte';
+import { COPY } from './slab-motion.ts';
+import { bytesOf, spaceOf } from './trees-projection.ts';
+import { compaction, FIRST_BATCHES, SETUP, treesAfter } from './trees-scenario.ts';
+import { kibibytes } from './trees-story.ts';
+import { POLICIES, type Policy } from './trees-world.ts';
+import { keyCountOf } from './workload.ts';
 
-/** `max` is the value that fills a bar. */
-const COSTS = [
-  { cost: 'write', name: 'Bytes written', unit: '×', max: 8 },
-  { cost: 'read', name: 'Tables per get', unit: '', max: 8 },
-  { cost: 'space', name: 'Peak space', unit: '×', max: 5 },
-] as const;
+/** The room that the first press needs, so that nothing is rescaled when it begins. */
+const LEVEL_HEIGHTS = { leveled: [26, 31, 53], tiered: [26, 0, 0, 0, 0, 31, 53] };
+const PILE_BYTES = 340_000;
+const LEVEL_GAP = 3;
 
 const player = new Player(compaction);
 const now = $derived(player.state);
+const before = $derived(player.leg?.before ?? now);
+const progress = $derived(player.leg?.progress ?? 1);
 const end = $derived(player.stateAt(player.length));
-const setup = $derived(end.setup ?? SETUP);
-const place = (key: string) => Math.min(numberOf(key) / keyCountOf(setup, end.batches), 1);
-const targetBytes = (level: number) => setup.levelBytes * setup.fanout ** (level - 1);
+const { workload } = $derived(end.setup ?? SETUP);
+const keyCount = $derived(keyCountOf(workload, Math.max(end.batches, FIRST_BATCHES)));
 
-/** Both stores' bars share a scale, which has room for a full level 2. */
-const bytesMax = $derived(
-  Math.max(
-    targetBytes(2),
-    ...[now, end].flatMap((state) =>
-      POLICIES.flatMap((one) => state[one].tree.levels.map(bytesOf)),
-    ),
+const heights = $derived(
+  POLICIES.map((policy) =>
+    end[policy].peaks.map((peak, level) => {
+      const height = Math.max(peak, LEVEL_HEIGHTS[policy][level] ?? 0);
+      return height > 0 ? height + LEVEL_GAP : 0;
+    }),
   ),
 );
-/** The strategies have no costs to compare before the first compaction. */
-const hasCosts = $derived(POLICIES.some((one) => now[one].tree.levels.slice(1).flat().length > 0));
+const ceiling = $derived(Math.max(...heights.map((levels) => sum(levels))));
+const pileMax = $derived(Math.max(PILE_BYTES, ...POLICIES.map((one) => bytesOf(end[one].outputs))));
 
-/** Returns the levels that the run uses, so that their rows can be reserved from the start. */
-function levelsOf(policy: Policy): number[] {
-  const outputs = player.entries.flatMap(({ event, node }) =>
-    POLICIES[node - 1] === policy && 'outputLevel' in event ? event.outputLevel : [],
-  );
-  return [0, ...outputs];
-}
-
-function activityOf(policy: Policy): string {
-  if (now.isOff) return 'no power';
-  if (now[policy].stall) return now[policy].stall;
-  if (now.hasSnapshot) return 'snapshot open';
-  return now[policy].tree.compaction ? 'compacting' : '';
+function rewrittenBy(policy: Policy): number {
+  const [from, to] = [bytesOf(before[policy].outputs), bytesOf(now[policy].outputs)];
+  return interpolateNumber(from, to)(ramp(progress, COPY));
 }
 </script>
 
-<Figure {player} question="What does each compaction strategy cost?">
+<Figure {player} question="Which strategy rewrites more?">
   {#snippet stage()}
-    <div class="trees ui-equal">
-      {#each POLICIES as policy (policy)}
-        {const costs = $derived(hasCosts ? costsOf(now, policy) : undefined)}
-        <section aria-label={capitalize(policy)} data-policy={policy}>
-          <Medium kind="disk" name={capitalize(policy)} note={activityOf(policy)} part={policy}>
-            <LevelTree
-              state={now[policy].tree}
-              {place}
-              {bytesMax}
-              shown={levelsOf(policy)}
-              level0Rows={runLimitOf(setup, policy) + 1}
-              targetBytes={(level) =>
-                policy === 'leveled' && level > 0 ? targetBytes(level) : undefined}
+    <div class="trees">
+      {#each POLICIES as policy, index (policy)}
+        {const note = $derived(now[policy].stall ?? kibibytes(spaceOf(now[policy])))}
+        <section aria-label={capitalize(policy)} data-policy={policy} style:grid-area={policy}>
+          <Medium kind="disk" name={capitalize(policy)} {note} part={policy}>
+            <SlabStore
+              side={now[policy]}
+              before={before[policy]}
+              {progress}
+              heights={heights[index]!}
+              {ceiling}
+              {keyCount}
+              readKey={now.readKey}
+              pile="{policy}-pile"
+              onread={(key) => player.act({ do: 'get', key })}
             />
           </Medium>
-          <dl>
-            {#each COSTS as { cost, name, unit, max } (cost)}
-              <div
-                class="ui-spread"
-                data-part={cost}
-                style:--bar={cssPercent(costs?.[cost] ?? 0, max)}
-              >
-                <dt>{name}</dt>
-                <dd class="ui-mono"><b>{factor(costs?.[cost])}{costs && unit}</b></dd>
-              </div>
-            {/each}
-          </dl>
         </section>
       {/each}
+      <div class="piles" data-part="rewritten">
+        {#each POLICIES as policy (policy)}
+          {const bytes = $derived(rewrittenBy(policy))}
+          <p class="pile" style:--height={cssPercent(bytes, pileMax)}>
+            <span>{policy}<b>{kibibytes(bytes)}</b></span>
+            <i data-part="{policy}-pile"></i>
+          </p>
+        {/each}
+        <b class="title">Rewritten</b>
+      </div>
     </div>
   {/snippet}
   {#snippet controls()}
-    <SelectField
-      label="Tiered run limit"
-      options={[2, 3, 4, 5, 6, 8, 10]}
-      value={runLimitOf(setup, 'tiered')}
-      onchoose={(tieredRuns) => rerunWith(player, 'open', { tieredRuns })}
+    <RadioRow
+      label="Keys"
+      options={[
+        ['overwrite', 'Random'],
+        ['sequential', 'Ascending'],
+      ] as const}
+      value={workload}
+      onchoose={(workload) => player.actInstead(treesAfter({ workload }))}
     />
   {/snippet}
 </Figure>
 
 <style>
 .trees {
-  --levels-height: min(17rem, 56cqw, var(--stage-room, 100rem) - 10rem);
-  --label-width: max(46%, 9rem);
-  --box-max: 0.55rem; /* thin and equal, because a box's area is not its size */
-  gap: var(--space-3);
+  --store-height: min(16rem + var(--stage-spare), var(--stage-room, 100rem) - 4.75rem);
+  --gutter: 2.75rem;
+  display: grid;
+  grid-template: 'leveled piles tiered' / 1fr 7rem 1fr;
+  gap: var(--space-2);
 }
 
-.trees :global(.box > span) {
-  display: none;
+.piles {
+  display: grid;
+  grid-area: piles;
+  grid-template: 1fr auto / 1fr 1fr;
+  gap: 0 var(--space-1);
+  padding-block-start: 2.25rem;
+  font-size: var(--text-label);
+  line-height: 1.15;
+  text-align: center;
+  white-space: nowrap;
 }
 
-@container figure (width < 36rem) {
+.pile {
+  position: relative;
+  background: repeating-linear-gradient(0deg, var(--ink-soft) 0 4px, var(--line) 0 5px) bottom /
+    100% var(--height) no-repeat;
+}
+
+.pile > * {
+  position: absolute;
+  inset: auto 0 var(--height);
+  display: grid;
+  min-height: 2px;
+}
+
+.title {
+  grid-column: 1 / -1;
+  padding-block: 2px;
+  border-block-start: var(--stroke) solid var(--ink);
+}
+
+@container figure (width < 32rem) {
   .trees {
-    --bar-height: 5px;
-    --label-width: 3.9rem;
+    --store-height: min(15rem, var(--stage-room, 100rem) - 12rem);
+    --gutter: 2.6rem;
+    grid-template: 'leveled tiered' 'piles piles' 7.5rem / 1fr 1fr;
   }
 
-  .trees :global(.level) {
-    line-height: 1;
+  .piles {
+    column-gap: 4rem;
+    padding-inline: 2rem;
   }
-
-  .trees :global(.target) {
-    display: none;
-  }
-}
-
-dl > div {
-  padding-block-end: 4px;
-  margin-block-start: 5px;
-  background: linear-gradient(90deg, var(--ink-soft) var(--bar), var(--band) 0) bottom / 100% 5px
-    no-repeat;
-  line-height: 1.2;
 }
 </style>

@@ -1,11 +1,11 @@
 // The actions of the compaction page's cues, and its numbers, which come from running the engine.
 
 import { resultOfRun } from '../../../kit/exercise/history.ts';
-import { actionsAt, run, scriptOf } from '../../../kit/play/history.ts';
+import { run, scriptOf } from '../../../kit/play/history.ts';
 import { recorded, recordedLong } from '../../../kit/recorded.ts';
 import { type KeyOrder, measureStore } from '../../../kit/worlds/store/large.ts';
 import type { MergeAction } from './merge-world.ts';
-import { type Costs, costsOf, factor, type TreesState } from './trees-projection.ts';
+import { spaceOf, type TreesState } from './trees-projection.ts';
 import { compaction, treesAfter } from './trees-scenario.ts';
 import type { Policy, Setup } from './trees-world.ts';
 
@@ -27,37 +27,25 @@ export function writesWith(setup: Partial<Setup>, batches?: number) {
   return { of: compaction, given: [open], play };
 }
 
-/** Returns the outcome that the figure shows `value` for one of a store's costs. */
-export function costIs(policy: Policy, cost: keyof Costs, value: number) {
-  return (state: TreesState) => factor(costsOf(state, policy)?.[cost]) === factor(value);
+/** The actions of the figure's first press. */
+export const WRITTEN = treesAfter({});
+
+/** Returns the outcome that a store's tables take `kibibytes`. */
+export function spaceIs(policy: Policy, kibibytes: number) {
+  return (state: TreesState) => Math.round(spaceOf(state[policy]) / 1024) === kibibytes;
 }
 
-/**
- * The cursors at a typical compaction of each store and at the end of the largest, the cursor where
- * the figure opens, and a power cut there.
- */
+/** The cursors at a typical compaction of each store, and after the last output of the largest. */
 export const MOMENTS = recorded('compaction/moments', () => {
-  const whole = run(compaction, scriptOf(compaction));
+  const whole = run(compaction, { ...scriptOf(compaction), actions: WRITTEN });
   const lastInto = (level: number): number =>
     whole.entries.findLastIndex(
       ({ event }) => event.type === 'compaction.begin' && event.outputLevel === level,
     ) + 1;
-  const pending = compaction.poster?.(whole.entries) ?? 0;
-  const largestEnd = whole.entries.findIndex(
-    ({ event, node, index }) =>
-      event.type === 'compaction.end' && node === 2 && index > lastInto(6),
+  const largest = whole.entries.findIndex(
+    ({ event, node, index }) => event.type === 'manifest.edit' && node === 2 && index > lastInto(6),
   );
-  return {
-    leveled: lastInto(2),
-    tiered: lastInto(5),
-    largest:
-      whole.entries.findLastIndex(
-        ({ event, node, index }) =>
-          event.type === 'table.finish' && node === 2 && index < largestEnd,
-      ) + 1,
-    pending,
-    cut: actionsAt(whole, pending, { do: 'cut' }),
-  };
+  return { leveled: lastInto(2), tiered: lastInto(5), largest };
 });
 
 /** The theoretical bound on write amplification and the measured value, for each fanout. */
@@ -65,7 +53,7 @@ export const FORMULA = recorded('compaction/fanout', () =>
   [2, 4, 10].map((fanout) => {
     const { state } = resultOfRun(compaction, treesAfter({ fanout }, 120));
     const levels = state.leveled.tree.levels.slice(1).filter(({ length }) => length > 0).length;
-    const measured = factor(costsOf(state, 'leveled')?.write);
+    const measured = state.factors[0]!.toFixed(1);
     return { fanout, levels, most: 2 + levels * (fanout + 1), measured };
   }),
 );
@@ -83,7 +71,7 @@ export const STRATEGY_COSTS = recordedLong('compaction/large', () => ({
 }));
 
 /** Returns one cost of each strategy, as a group of a `CostChart`. */
-export function strategyBars(order: KeyOrder, cost: keyof Costs) {
+export function strategyBars(order: KeyOrder, cost: 'write' | 'read' | 'space') {
   const { leveled, tiered8, tiered4 } = STRATEGY_COSTS[order];
   return {
     Leveled: leveled[cost],

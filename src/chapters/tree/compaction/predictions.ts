@@ -9,9 +9,9 @@ import { merge } from './merge-scenario.ts';
 import { compaction, treesAfter } from './trees-scenario.ts';
 
 const sequential = treesAfter({ workload: 'sequential' });
-const costs = resultOfRun(compaction, sequential).state.points.at(-1);
+const [leveled = 1, tiered = 1] = resultOfRun(compaction, sequential).state.factors;
 /** The ratio of the bytes written by the leveled store to those written by the tiered store. */
-const ratio = costs ? costs.leveled.write / costs.tiered.write : 1;
+const ratio = leveled / tiered;
 
 export const inOrder: PredictionDeclaration = {
   id: 'compaction/in-order',

@@ -1,26 +1,31 @@
 // The steps of the figure of two trees, and the descriptions of its client's events.
 
-import type { EventOf } from '../../../kit/engine.ts';
+import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
-import { FILE_EVENTS } from '../../../kit/events/files.ts';
 import { TABLE_EVENTS } from '../../../kit/events/store.ts';
-import type { CaptionPart } from '../../../kit/play/caption.ts';
-import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped, listText, plural, sizeText } from '../../../kit/ui/format.ts';
-import { type Costs, costsOf, factor, type TreesState } from './trees-projection.ts';
-import { type ClientEvent, POLICIES, type TreesAction, type TreesEvent } from './trees-world.ts';
+import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
+import { listText, plural } from '../../../kit/ui/format.ts';
+import { bytesOf, type TreesState, tablesAt } from './trees-projection.ts';
+import {
+  type ClientEvent,
+  POLICIES,
+  type Policy,
+  type TreesAction,
+  type TreesEvent,
+} from './trees-world.ts';
 
 type TreesPassage = Passage<TreesAction, TreesState, TreesEvent>;
 
-const BATCH_MS = 400;
-const BURST_MS_MAX = 4000;
+/** The durations of a leg in the first compactions, and of all the later ones together. */
+const SLOW_LEG_MS = 1400;
+const RACE_MS = 4500;
+
+export const kibibytes = (bytes: number): string => `${Math.round(bytes / 1024)} KiB`;
 
 export const TREES_EVENTS: Descriptions<
-  ClientEvent | EventOf<'power.cut' | 'compaction.begin' | 'table.finish' | 'store.stall'>,
+  ClientEvent | EventOf<'compaction.begin' | 'table.finish' | 'store.stall'>,
   TreesState
 > = {
-  // The node identifies a store here, so it must not be named as a server.
-  'power.cut': (event, context) => FILE_EVENTS['power.cut'](event, { ...context, node: 0 }),
   'compaction.begin'({ inputs, outputLevel }, { state, node }) {
     const policy = POLICIES[node - 1] ?? 'leveled';
     const runs = state[policy].tree.levels.flatMap((tables, level) =>
@@ -31,138 +36,166 @@ export const TREES_EVENTS: Descriptions<
     );
     const sources = [...new Set(runs)];
     const merged =
-      policy === 'tiered' ? `${runs.length} hatched runs` : `${inputs.length} hatched tables`;
+      policy === 'tiered' ? `${runs.length} gold runs` : `${inputs.length} gold tables`;
     return `A compaction merges the ${merged}, from ${sources.length > 1 ? 'levels' : 'level'} ${listText(sources)}, into level ${outputLevel}.`;
   },
   'table.finish': (event, context) =>
     context.state[POLICIES[context.node - 1] ?? 'leveled'].tree.compaction
-      ? 'The dashed outputs are on disk, and the hatched inputs stay there until the compaction ends.'
+      ? 'The pale outputs are on disk, and the gold inputs stay there until the manifest lists the outputs.'
       : TABLE_EVENTS['table.finish'](event, context),
   'store.stall': ({ verdict, runs }) =>
     `With ${runs} runs waiting for compaction, the store begins a ${verdict}: each write must first ${verdict === 'stop' ? 'compact until there are fewer' : 'do some compaction work'}.`,
-  'client.open': ({ runs, tieredRuns = runs, levelBytes, fanout, tableBytes }) =>
-    `Compaction starts at ${runs} runs (leveled) or ${tieredRuns} (tiered), level 1 holds ${sizeText(levelBytes)}, the fanout is ${fanout}, and tables hold ${sizeText(tableBytes)}.`,
-  'client.batch': ({ range, puts, deletes }) =>
-    range
-      ? 'The client deletes the middle half of the keys with one range delete.'
-      : `The client writes a batch of ${puts} puts${deletes > 0 ? ` and ${deletes} deletes` : ''}.`,
-  'client.measure': (_, { state: { batches, points } }) =>
-    `After batch ${batches}, write amplification is ${factor(points.at(-1)?.leveled.write)} for the leveled store and ${factor(points.at(-1)?.tiered.write)} for the tiered store.`,
+  'client.open': ({ tieredRuns, fanout }) =>
+    `The leveled store has a fanout of ${fanout}, and the tiered store a run limit of ${tieredRuns}.`,
+  'client.batch': ({ puts }) => `The client writes a batch of ${puts} puts.`,
+  'client.measure'({ factors }) {
+    const [leveled, tiered] = factors.map((factor) => factor.toFixed(1));
+    return `Each merge adds to a pile. In all, a byte from the client has caused ${leveled} bytes of writes in the leveled store, and ${tiered} in the tiered store.`;
+  },
+  'client.get'({ key }, { state }) {
+    const [leveled, tiered] = POLICIES.map((one) => {
+      const tables = plural(tablesAt(state[one], key).length, 'table');
+      return `rewritten ${kibibytes(bytesOf(state[one].outputs))}, and this get may check ${tables}`;
+    });
+    return `Leveled has ${leveled}. Tiered has ${tiered}.`;
+  },
   'client.snapshot': ({ sequence }) =>
     `The client takes a snapshot at sequence number ${sequence}. Compaction must keep the entries that the snapshot sees.`,
-  'client.release': () =>
-    'The snapshot is released, so compaction can drop the entries that only it needed.',
-  'client.verify': ({ keys, wrong }) => [`The client reads all ${keys} keys. `, lossOf(wrong)],
 };
 
-function lossOf(wrongKeys: number): CaptionPart {
-  return wrongKeys === 0
-    ? { concept: 'durable', text: 'Nothing is lost.' }
-    : { concept: 'lost', text: `${wrongKeys} are wrong.` };
-}
-
 export function narrateTrees(passage: TreesPassage): StepDrafts {
-  const { action, entries } = passage;
-  const [first] = entries;
+  const [first] = passage.entries;
   if (!first) return [{ caption: 'Nothing changes.' }];
-  switch (action.do) {
-    case 'cut':
-      return [
-        {
-          caption: 'The power fails. Both stores keep the tables that their manifests list.',
-          focus: POLICIES,
-        },
-      ];
-    case 'restart':
-      return narrateRestart(passage);
-    case 'open':
-    case 'snapshot':
-    case 'release':
-      return [{ caption: passage.describe(first), focus: POLICIES }];
-    default:
-      return narrateWrites(passage);
-  }
-}
-
-function narrateRestart(passage: TreesPassage): StepDrafts {
-  const checks = passage.all('client.verify').map(({ event }) => event);
-  const wrong = checks.reduce((sum, check) => sum + check.wrong, 0);
-  return [
-    {
-      caption: 'Each store reads its manifest, and ignores any table that is not listed there.',
-      phrase: 'Each store reads its manifest',
-      name: 'Recover',
-      until: passage.end,
-      focus: POLICIES,
-    },
-    checks.length === POLICIES.length && {
-      caption: [`The client reads all ${checks[0]?.keys} keys from both stores. `, lossOf(wrong)],
-      name: 'Verify',
-      focus: POLICIES,
-    },
-  ];
+  if (passage.action.do === 'burst') return narrateWrites(passage);
+  return [narrateGet(passage) ?? passage.stepAt(first, POLICIES)];
 }
 
 function narrateWrites(passage: TreesPassage): StepDrafts {
-  const batches = passage.all('client.batch').map(({ event }) => event);
-  const writes = batches.reduce((sum, { puts, deletes }) => sum + puts + deletes, 0);
   const stall = passage.find('store.stall');
-  const isSequential = passage.after.setup?.workload === 'sequential';
-  const sent = batches[0]?.range
-    ? 'one range delete for half of the keys'
-    : `the same ${grouped(writes)} writes to ${isSequential ? 'sequential' : 'random'} keys`;
+  if (stall) return narrateStalls(passage, stall);
+  const opening = passage.before.batches === 0 ? narrateOpening(passage) : [];
+  const rest = passage.slice((opening.at(-1)?.until.index ?? passage.first - 1) + 1);
+  const last = rest.all('client.measure').at(-1);
+  const legs = roundsOf(rest);
+  const isMerging = rest.find('compaction.end') !== undefined;
   return [
-    {
-      caption: `Both stores receive ${sent}, and flush and compact as needed.`,
-      phrase: 'Both stores receive the same writes',
-      name: 'Load',
-      until: stall?.index ?? passage.end,
-      motionMs: Math.min(batches.length * BATCH_MS, BURST_MS_MAX),
-      focus: POLICIES,
+    ...opening,
+    last && {
+      caption: passage.describe(last),
+      phrase: isMerging
+        ? 'Each merge adds to a “rewritten” pile'
+        : 'Both stores receive more writes',
+      name: 'Race',
+      until: last,
+      legs,
+      motionMs: Math.min((legs.length * SLOW_LEG_MS) / 2, RACE_MS),
+      focus: 'rewritten',
     },
-    ...(stall ? narrateStalls(passage, stall.node) : narrateCosts(passage)),
+    narrateGet(passage),
   ];
 }
 
-function narrateStalls(passage: TreesPassage, node: number): StepDrafts {
-  const stalls = plural(passage.all('store.stall').length, 'time');
+/** Returns the ends of the flushes and of the compactions, in each batch that has both. */
+function roundsOf(passage: TreesPassage): Recorded<TreesEvent>[] {
+  const batches = new Set(passage.all('compaction.begin').map(({ timeTicks }) => timeTicks));
+  const ends = passage.all('client.measure');
+  const flushes = passage.all('store.flush.end').filter(({ node }) => node === POLICIES.length);
+  return [...flushes, ...ends].filter((one) => batches.has(one.timeTicks) || one === ends.at(-1));
+}
+
+type Draft = StepDraft & { readonly until: Recorded<TreesEvent> };
+
+/** The first flushes, and then each store's first compaction. */
+function narrateOpening(passage: TreesPassage): Draft[] {
+  const flushes = passage
+    .slice(passage.first, passage.find('compaction.begin')?.index)
+    .all('store.flush.end')
+    .filter(({ node }) => node === POLICIES.length);
+  const until = flushes.at(-1);
+  if (!until) return [];
+  const order = passage.after.setup?.workload === 'sequential' ? 'ascending' : 'random';
+  const flush = {
+    caption: `Both stores flush the same ${plural(flushes.length, 'table')} of ${order} keys. A table’s width is its key range, and its area is its size.`,
+    phrase: 'Both stores flush the same tables',
+    name: 'Flush',
+    until,
+    legs: flushes,
+    focus: POLICIES,
+  };
+  const compactions = POLICIES.flatMap((policy) => narrateFirstCompaction(passage, policy) ?? []);
+  return [flush, ...compactions.sort((a, b) => a.until.index - b.until.index)];
+}
+
+function narrateFirstCompaction(passage: TreesPassage, policy: Policy): Draft | undefined {
+  const begin = passage.find('compaction.begin', ({ node }) => POLICIES[node - 1] === policy);
+  const batch = passage.entries.filter(({ timeTicks }) => timeTicks === begin?.timeTicks);
+  const ends = batch.filter(({ event }) => /^compaction\.(end|move)$/.test(event.type));
+  const end = ends.find(({ node }) => node === begin?.node);
+  if (!begin || !end) return undefined;
+  const { inputs, outputLevel } = begin.event;
+  const bytes = kibibytes(bytesOf(passage.stateAfter(end)[policy].outputs));
+  const flush = batch.findLast(({ event }) => event.type === 'store.flush.end');
+  const legs = [...new Set([flush, end, ends.at(-1)])];
+  const isMove = end.event.type === 'compaction.move';
+  const words = {
+    leveled: isMove
+      ? {
+          phrase: 'Leveled moves a table down whole',
+          caption: `The oldest table overlaps no other, so the leveled store moves it to level ${outputLevel} without rewriting it.`,
+        }
+      : {
+          phrase: 'Leveled merges tables that overlap',
+          caption: `The leveled store merges the ${inputs.length} overlapping tables into level ${outputLevel}, which rewrites ${bytes}. It moves any excess further down.`,
+        },
+    tiered: {
+      phrase: 'Tiered waits, then merges whole runs',
+      caption: `As flushes continue, the tiered store waits until it has ${inputs.length} runs, and then merges them all into one, which rewrites ${bytes}.`,
+    },
+  };
+  const name = policy === 'leveled' ? 'Leveled' : 'Tiered';
+  return {
+    ...words[policy],
+    name,
+    until: ends.at(-1)!,
+    legs,
+    motionMs: 2 * SLOW_LEG_MS,
+    focus: policy,
+  };
+}
+
+function narrateGet(passage: TreesPassage): StepDraft | undefined {
+  const get = passage.find('client.get');
+  return (
+    get && {
+      caption: passage.describe(get),
+      phrase: 'A get falls through the tables',
+      name: 'Get',
+      legs: [get],
+      motionMs: SLOW_LEG_MS,
+      focus: 'read',
+    }
+  );
+}
+
+function narrateStalls(passage: TreesPassage, stall: Recorded<TreesEvent>): StepDrafts {
+  const legs = passage.all('manifest.edit');
   return [
-    passage.stepAt('store.stall', POLICIES[node - 1], 'Stall'),
     {
-      caption: `In all, the stores stall the client ${stalls}, which limits the number of runs.`,
+      caption: 'The client leaves no time for compaction, so tables accumulate in level 0.',
+      phrase: 'Tables accumulate in level 0',
+      name: 'Load',
+      until: stall.index,
+      legs,
+      focus: POLICIES,
+    },
+    passage.stepAt(stall, POLICIES[stall.node - 1], 'Stall'),
+    {
+      caption: `In all, the stores stall the client ${plural(passage.all('store.stall').length, 'time')}, which limits the number of runs.`,
       phrase: 'Stalls let compaction catch up',
       name: 'Catch up',
       until: passage.end,
+      legs,
       focus: POLICIES,
     },
   ];
-}
-
-/** The costs are narrated once, after the last writes of the run. */
-function narrateCosts(passage: TreesPassage): StepDrafts {
-  if (!passage.find('client.measure')) return [];
-  const factors = (cost: keyof Costs): string[] =>
-    POLICIES.map((one) => factor(costsOf(passage.after, one)?.[cost]));
-  const [space, read, write] = [factors('space'), factors('read'), factors('write')];
-  const both = ([leveled, tiered]: string[], unit: string): string =>
-    `${leveled} ${unit} in the leveled store, and ${tiered} in the tiered store`;
-  return [
-    {
-      name: 'Space',
-      focus: 'space',
-      phrase: `Peak space: ${space[0]}× leveled, ${space[1]}× tiered`,
-      caption: `At the peak, each byte of live data occupied ${both(space, 'bytes')}.`,
-    },
-    {
-      name: 'Reads',
-      focus: 'read',
-      phrase: `Tables per get: ${read[0]} leveled, ${read[1]} tiered`,
-      caption: `An average get may check ${both(read, 'tables')}.`,
-    },
-    {
-      name: 'Writes',
-      focus: 'write',
-      caption: `Each byte from the client has caused ${both(write, 'bytes of writes')}.`,
-    },
-  ].map((step) => ({ ...step, isFiller: true }));
 }

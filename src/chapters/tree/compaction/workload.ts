@@ -2,16 +2,15 @@
 //
 //     overwrite    random keys, repeatedly             old versions accumulate
 //     sequential   each key once, ascending            tables never overlap
-//     delete       puts, and almost as many deletes    tombstones accumulate
 
 import { Random } from '../../../kit/engine.ts';
-import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
 
-export type Workload = 'overwrite' | 'sequential' | 'delete';
-export const WORKLOADS: readonly Workload[] = ['overwrite', 'sequential', 'delete'];
+export type Workload = 'overwrite' | 'sequential';
+export const WORKLOADS: readonly Workload[] = ['overwrite', 'sequential'];
 
 /** The number of operations per batch, which is roughly the capacity of a memtable. */
 const BATCH_ENTRIES = 48;
+const RANDOM_KEYS = 1024;
 const VALUE_CHARACTERS = 48;
 
 export function keyOf(number: number): string {
@@ -23,28 +22,19 @@ export function numberOf(key: string): number {
   return Number(key.slice(1));
 }
 
-/** A workload and the size of its key space. */
-export interface Load {
-  readonly workload: Workload;
-  /** The number of distinct keys. The sequential workload ignores it. */
-  readonly keys: number;
-}
-
-/** Returns the operations of batch number `batch` (zero-based). */
-export function batchOf({ workload, keys }: Load, seed: number, batch: number): ClientOperation[] {
+/** Returns the keys and values of batch number `batch` (zero-based). */
+export function batchOf(workload: Workload, seed: number, batch: number): [string, string][] {
   const random = new Random(seed).fork(`${workload} ${batch}`);
-  return Array.from({ length: BATCH_ENTRIES }, (_, at): ClientOperation => {
-    if (workload === 'sequential')
-      return [keyOf(batch * BATCH_ENTRIES + at), valueIn(random, batch)];
-    const key = keyOf(random.below(keys));
-    const isDelete = workload === 'delete' && random.chance(9, 20);
-    return [key, isDelete ? null : valueIn(random, batch)];
+  return Array.from({ length: BATCH_ENTRIES }, (_, at) => {
+    const number =
+      workload === 'sequential' ? batch * BATCH_ENTRIES + at : random.below(RANDOM_KEYS);
+    return [keyOf(number), valueIn(random, batch)];
   });
 }
 
 /** Returns the size of the key space that `batches` batches can touch. */
-export function keyCountOf({ workload, keys }: Load, batches: number): number {
-  return workload === 'sequential' ? Math.max(batches, 1) * BATCH_ENTRIES : keys;
+export function keyCountOf(workload: Workload, batches: number): number {
+  return workload === 'sequential' ? Math.max(batches, 1) * BATCH_ENTRIES : RANDOM_KEYS;
 }
 
 function valueIn(random: Random, batch: number): string {

@@ -34,7 +34,6 @@ export interface LevelsState {
   readonly flushing: boolean;
   /** Bytes written by compactions. */
   readonly compactedBytes: number;
-  readonly moves: number;
 }
 
 /** Number of levels in a store. */
@@ -46,7 +45,6 @@ export const NO_LEVELS: LevelsState = {
   compaction: undefined,
   flushing: false,
   compactedBytes: 0,
-  moves: 0,
 };
 
 /** Applies one event. Unrelated events leave the state unchanged. */
@@ -60,12 +58,10 @@ export function projectLevels(state: LevelsState, event: EngineEvent): LevelsSta
       return finished(state, event);
     case 'manifest.edit':
       return edited(state, event);
-    case 'manifest.load':
-      return placed({ ...state, levels: NO_LEVELS.levels }, event.tables, event.levels, state);
     case 'compaction.begin':
       return { ...state, compaction: { inputs: event.inputs, outputLevel: event.outputLevel } };
     case 'compaction.move':
-      return { ...state, compaction: undefined, moves: state.moves + 1 };
+      return { ...state, compaction: undefined };
     case 'compaction.end':
       return {
         ...state,
@@ -74,8 +70,6 @@ export function projectLevels(state: LevelsState, event: EngineEvent): LevelsSta
       };
     case 'compaction.abandon':
       return { ...state, compaction: undefined, waiting: without(state.waiting, event.tables) };
-    case 'power.cut':
-      return { ...state, waiting: [], compaction: undefined, flushing: false };
     default:
       return state;
   }
@@ -123,7 +117,7 @@ function placed(
   numbers: readonly number[],
   levels: readonly number[],
   before: LevelsState,
-  level0At = 0,
+  level0At: number,
 ): LevelsState {
   const known = new Map([...before.waiting, ...before.levels.flat()].map((t) => [t.number, t]));
   const next = state.levels.map((tables) => [...tables]);

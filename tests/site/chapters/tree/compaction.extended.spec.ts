@@ -1,11 +1,8 @@
-// Tests the compaction page: both trees under one scrubber, settings, a power cut, and manual
-// compaction.
+// Tests the compaction page: the merge, both strategies, and manual compaction.
 
 import { expect, type Locator, test } from '@playwright/test';
 import { merge as mergeScenario } from '../../../../src/chapters/tree/compaction/merge-scenario.ts';
 import { beatThePicker } from '../../../../src/chapters/tree/compaction/picker-scenario.ts';
-import { compaction } from '../../../../src/chapters/tree/compaction/trees-scenario.ts';
-import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
   captionOf,
   type Hooked,
@@ -19,14 +16,6 @@ import { watchForTrouble } from '../../../support/browser/pages.ts';
 import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'tree/compaction/';
-
-/** The cumulative costs of a tree. */
-async function cost(root: Locator, name: string, policy: string): Promise<number> {
-  const text = await root
-    .locator(`[data-policy="${policy}"] [data-part="${name}"] dd`)
-    .textContent();
-  return Number.parseFloat(text ?? '');
-}
 
 test('the suggested presses read a key, merge the tables, and add new ones', {
   tag: '@phone',
@@ -105,45 +94,30 @@ test('a kept entry follows the slider to the new table', async ({ page }) => {
   await expect(merge.locator('.entry[data-concept="lost"]')).toHaveCount(2);
 });
 
-test('both stores share a scrubber, and changing the settings replays the history', async ({
-  page,
-}) => {
+test('the piles grow apart, a store answers a get, and ascending keys reverse the result', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const trees = await startFigure(page, 'compaction');
-  const leveled = trees.locator('[data-policy="leveled"]');
-  await expect(leveled.locator('.box[data-role="input"]').first()).toBeVisible();
-  await expect(leveled.locator('.box[data-concept="volatile"]').first()).toBeVisible();
+  const { height } = (await trees.boundingBox())!;
+  const piles = async () =>
+    (await trees.locator('.pile b').allTextContents()).map((text) => Number.parseInt(text, 10));
+  await expect(trees.locator('.slab')).toHaveCount(0);
+  await press(trees.getByRole('button', { name: 'Write', exact: true }), hasTouch);
   await toTheEnd(trees);
-  await expect(leveled.locator('.box[data-role="input"]')).toHaveCount(0);
-  const before = await cost(trees, 'write', 'tiered');
-  await trees.getByLabel('Tiered run limit').selectOption('2');
+  const [leveled, tiered] = await piles();
+  expect(leveled).toBeGreaterThan(2 * tiered!);
+  await trees.locator('[data-policy="leveled"] button').click({ position: { x: 10, y: 10 } });
   await toTheEnd(trees);
-  await expect.poll(() => cost(trees, 'write', 'tiered')).toBeGreaterThan(before);
+  await expect(trees.locator('[data-policy="leveled"] [data-part="read"]')).toHaveText(
+    'Get: 1 table',
+  );
+  await trees.getByRole('radio', { name: 'Ascending' }).check();
+  await toTheEnd(trees);
+  await expect.poll(async () => (await piles()).map(Math.sign)).toEqual([0, 1]);
+  expect((await trees.boundingBox())!.height).toBe(height);
   expect(trouble).toEqual([]);
-});
-
-test('the inputs survive a power cut during a compaction', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
-  await page.goto(PAGE);
-  const trees = await startFigure(page, 'compaction');
-  const inputs = trees.locator('[data-policy="leveled"] .box[data-role="input"]');
-  const numbers = await inputs.allTextContents();
-  expect(numbers.length).toBeGreaterThan(2);
-  await press(trees.getByRole('button', { name: 'Cut the power' }), hasTouch);
-  await toTheEnd(trees);
-  await expect(trees.locator('[data-policy="leveled"]')).toContainText('no power');
-  const boxes = await trees.locator('[data-policy="leveled"] .box').allTextContents();
-  expect(boxes).toEqual(expect.arrayContaining(numbers));
-  await press(trees.getByRole('button', { name: 'Power on' }), hasTouch);
-  await toTheEnd(trees);
-  await expectCaptionAfter(trees.locator('.figure-caption'), compaction, [
-    { do: 'cut' },
-    { do: 'restart', survive: 'nothing' },
-  ]);
-  expect(await inputs.count()).toBe(0);
 });
 
 test('predictions are answered by the engine', async ({ page, hasTouch }) => {

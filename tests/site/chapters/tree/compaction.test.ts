@@ -27,9 +27,13 @@ import {
   type PickerAction,
   WRITES,
 } from '../../../../src/chapters/tree/compaction/picker-world.ts';
+import { slabsBetween } from '../../../../src/chapters/tree/compaction/slab-motion.ts';
+import { slabsOf } from '../../../../src/chapters/tree/compaction/slabs.ts';
 import {
-  costsOf,
+  bytesOf,
   type SideState,
+  spaceOf,
+  tablesAt,
 } from '../../../../src/chapters/tree/compaction/trees-projection.ts';
 import {
   BURST,
@@ -45,7 +49,7 @@ import { trial } from '../../../../src/chapters/tree/compaction/trial.ts';
 import { Random } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
+import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { liveTables } from '../../../../src/kit/worlds/projections/levels.ts';
 import { sampleSize } from '../../../support/tiers.ts';
 import { FRAME_MS, framesOf } from '../frames.ts';
@@ -54,7 +58,7 @@ import { sentencesAfter } from '../sentences.ts';
 const entriesIn = ({ tree }: SideState) =>
   liveTables(tree).reduce((sum, { entries }) => sum + entries, 0);
 const history = (actions: readonly TreesAction[]) => ({ ...scriptOf(compaction), actions });
-const small = treesAfter({ keys: 256, levelBytes: 4096 }, BURST_BATCHES);
+const small = treesAfter({}, BURST_BATCHES);
 
 describe('the figure of a merge', () => {
   type Press = 'write' | 'read' | 'compact';
@@ -218,94 +222,87 @@ describe('the figure of a merge', () => {
 });
 
 describe('the figure of two trees', () => {
-  test('opens on the usual trade-off', () => {
-    const { state } = resultOfRun(compaction, compaction.script);
-    const [leveled, tiered] = POLICIES.map((policy) => costsOf(state, policy));
-    expect(leveled!.write / tiered!.write).toBeGreaterThan(1.4);
-    expect(tiered!.read / leveled!.read).toBeGreaterThan(1.25);
-    expect(tiered!.space / leveled!.space).toBeGreaterThan(1.25);
+  const written = (setup: Parameters<typeof treesAfter>[0], batches?: number) =>
+    resultOfRun(compaction, treesAfter(setup, batches));
+
+  test('the first press shows the usual trade-off, and the piles hold the engine’s count', () => {
+    const { leveled, tiered, readKey } = written({}).state;
+    expect(bytesOf(leveled.outputs)).toBeGreaterThan(2 * bytesOf(tiered.outputs));
+    expect(tablesAt(tiered, readKey!).length).toBeGreaterThan(tablesAt(leveled, readKey!).length);
+    expect(spaceOf(tiered)).toBeGreaterThan(spaceOf(leveled));
+    for (const { outputs, tree } of [leveled, tiered])
+      expect(bytesOf(outputs)).toBe(tree.compactedBytes);
   });
 
   test('the first press plays within 15 seconds', { tags: 'extended' }, () => {
-    const frames = framesOf(compaction, (player) => player.act(BURST));
+    const frames = framesOf(compaction, (player) => player.act(treesAfter({})[1]!));
     expect(frames.length * FRAME_MS).toBeLessThan(15_000);
   });
 
-  test('a get checks one table if no tables overlap', () => {
-    const { state } = resultOfRun(compaction, treesAfter({ workload: 'sequential' }, 12));
-    for (const policy of POLICIES) expect(costsOf(state, policy)?.read).toBe(1);
+  test('with ascending keys, a get checks one table, and only the tiered store rewrites', () => {
+    const { leveled, tiered, readKey } = written({ workload: 'sequential' }, 12).state;
+    for (const side of [leveled, tiered]) expect(tablesAt(side, readKey!)).toHaveLength(1);
+    expect(leveled.outputs).toEqual([]);
+    expect(tiered.outputs).not.toEqual([]);
   });
 
-  test('rewinds through snapshots, range deletes, fast writes and a power cut', {
+  test('slabs never overlap, and each motion starts and ends on the tables of its states', () => {
+    const floorOf = (level: number) => 100 * (7 - level);
+    const placesOf = (before: SideState, after: SideState, progress: number) =>
+      slabsBetween(before, after, progress, floorOf)
+        .filter(({ opacity }) => opacity > 0)
+        .map(({ number, y }) => `${number} at ${y.toFixed(3)}`)
+        .sort();
+    let [state, previous] = [compaction.initial, compaction.initial];
+    for (const entry of written({}, 17).entries) {
+      state = compaction.project(state, entry);
+      if (entry.event.type !== 'client.measure') continue;
+      for (const policy of POLICIES) {
+        const [before, after] = [previous[policy], state[policy]];
+        expect(placesOf(before, after, 0)).toEqual(placesOf(before, before, 1));
+        expect(placesOf(before, after, 1)).toEqual(placesOf(after, after, 1));
+        const slabs = slabsOf(after.tree);
+        const overlapping = slabs.filter((a, index) =>
+          slabs
+            .slice(0, index)
+            .filter((b) => a.level === b.level && a.start < b.end && b.start < a.end)
+            .some((b) => a.bottom < b.bottom + b.height),
+        );
+        expect(overlapping).toEqual([]);
+      }
+      previous = state;
+    }
+  });
+
+  test('rewinds through a snapshot, fast writes and a get', {
     tags: 'extended',
   }, () => {
     const actions: TreesAction[] = [
       ...small,
       { do: 'snapshot' },
       { do: 'burst', batches: 3, hurried: true },
-      { do: 'delete-range' },
-      { do: 'release' },
-      { do: 'cut' },
-      { do: 'restart', survive: 'nothing' },
+      { do: 'get', key: 7 },
       { do: 'burst', batches: 2, hurried: false },
     ];
     checkRewind(compaction, history(actions));
   });
 
-  test('the poster shows pending outputs and inputs that are still live', {
-    tags: 'extended',
-  }, () => {
-    const { entries } = run(compaction, scriptOf(compaction));
-    const shown = entries.slice(0, compaction.poster?.(entries));
-    const { tree } = shown.reduce(compaction.project, compaction.initial).leveled;
-    expect(tree.waiting.length).toBeGreaterThan(0);
-    const live = liveTables(tree).map(({ number }) => number);
-    expect(live).toEqual(expect.arrayContaining([...(tree.compaction?.inputs ?? [0])]));
-  });
-
-  test('a power cut at any moment loses nothing, and both stores continue', {
-    tags: 'extended',
-  }, () => {
-    const whole = run(compaction, history(small));
-    for (let cursor = 1; cursor < whole.entries.length; cursor += 11) {
-      for (const survive of ['nothing', 'everything'] as const) {
-        const cut = actionsAt(whole, cursor, { do: 'cut' });
-        const actions: TreesAction[] = [...cut, { do: 'restart', survive }, BURST];
-        const { entries, error } = run(compaction, history(actions));
-        expect(error).toBeUndefined();
-        const verified = entries.flatMap(({ event }) =>
-          event.type === 'client.verify' ? [event.wrong] : [],
-        );
-        expect(verified, `cut at ${cursor}, ${survive}`).toEqual([0, 0]);
-      }
-    }
-  });
-
-  test('a snapshot retains entries until it is released', { tags: 'extended' }, () => {
+  test('a snapshot retains entries', { tags: 'extended' }, () => {
     const more = [BURST, BURST, BURST] as const;
     const free = resultOfRun(compaction, [...small, ...more, ...more]).state;
     const held = resultOfRun(compaction, [...small, { do: 'snapshot' }, ...more, ...more]).state;
-    const gone = resultOfRun(compaction, [
-      ...small,
-      { do: 'snapshot' },
-      ...more,
-      { do: 'release' },
-      ...more,
-    ]).state;
-    for (const policy of POLICIES) {
+    for (const policy of POLICIES)
       expect(entriesIn(held[policy])).toBeGreaterThan(entriesIn(free[policy]));
-      expect(entriesIn(gone[policy])).toBeLessThan(entriesIn(held[policy]));
-    }
   });
 
   test('a link with sizes far beyond the menus is refused', () => {
     const [open] = compaction.script;
     expect(compaction.parse(open)).toEqual(open);
-    expect(compaction.parse({ ...open, keys: 1e9 })).toBeUndefined();
-    expect(compaction.parse({ ...open, runs: 2.5 })).toBeUndefined();
+    expect(compaction.parse({ ...open, fanout: 1e9 })).toBeUndefined();
+    expect(compaction.parse({ ...open, tieredRuns: 2.5 })).toBeUndefined();
     expect(compaction.parse({ ...open, workload: 'constructor' })).toBeUndefined();
     expect(compaction.parse({ ...BURST, batches: 1e6 })).toBeUndefined();
-    expect(compaction.parse({ do: 'restart', survive: 'half' })).toBeUndefined();
+    expect(compaction.parse({ do: 'get', key: -1 })).toBeUndefined();
   });
 });
 
