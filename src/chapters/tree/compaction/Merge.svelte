@@ -151,6 +151,12 @@ form {
     display: none;
   }
 
+  /* The longest key fits only in a proportional font. */
+  form :global(label > input.control) {
+    padding-inline: 2px;
+    font-family: inherit;
+  }
+
   form button.action {
     flex: none;
     min-width: var(--target);

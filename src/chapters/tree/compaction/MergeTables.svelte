@@ -40,6 +40,25 @@ const reachOf = ({ checks }: MergeState) =>
 let viewPx = $state(0);
 let gridPx = $state(0);
 const followed = $derived(`[data-part="${columnPart(now.latest)}"]`);
+/** The keys that are scrolled out of view, in whole or in part, and an arrow toward each. */
+let arrows: ReadonlyMap<string, string> = $state(new Map());
+
+function noteArrows(view: HTMLElement): void {
+  const start = view.querySelector('.name')?.getBoundingClientRect().right ?? 0;
+  const end = view.getBoundingClientRect().right;
+  const columns = [...view.querySelectorAll('.column')];
+  arrows = new Map(
+    keys.flatMap((key, index) => {
+      const { left = start, right = end } = columns[index]?.getBoundingClientRect() ?? {};
+      return left < start - 1 ? [[key, '←']] : right > end + 1 ? [[key, '→']] : [];
+    }),
+  );
+}
+
+function follow(view: HTMLElement): void {
+  if (gridPx > viewPx) followAction(view, followed);
+  noteArrows(view);
+}
 
 function partOf({ concept, number }: Shelf): string {
   if (concept !== 'durable') return concept === 'volatile' ? 'output' : 'deleted';
@@ -72,6 +91,7 @@ const label = $derived(
         copied: shelf !== shelves[0] && holds(now.output ?? before.output, entry),
         half: versions.length > 1,
         older: versions[0] !== entry,
+        outside: arrows.has(entry.key),
       },
     ]}
     type="button"
@@ -101,7 +121,8 @@ const label = $derived(
     class="view"
     {...gridPx > viewPx ? SCROLLER : {}}
     bind:clientWidth={viewPx}
-    {@attach (view) => void (gridPx > viewPx && followAction(view, followed))}
+    onscroll={({ currentTarget }) => noteArrows(currentTarget)}
+    {@attach follow}
   >
     <div class="grid" style:--columns={keys.length} bind:offsetWidth={gridPx}>
       {#each shelves as shelf, index (shelf.number)}
@@ -117,9 +138,14 @@ const label = $derived(
         >
           <span class="name shape ui-center" data-concept={shelf.concept}>
             <b>Table {shelf.number}</b>
+            {#if shelf.concept === 'volatile'}<small>not synced</small>{/if}
           </span>
           {#if shelf.concept !== 'lost' || before.tables.some(({ number }) => number === shelf.number)}
             {#each shelf.rows as entry}{@render cell(entry, shelf)}{/each}
+            {#if shelf.rows[0] && shelf.rows.every(({ key }) => arrows.has(key))}
+              {const { key } = $derived(shelf.rows[0])}
+              <i class="beyond" aria-hidden="true">{key} {arrows.get(key)}</i>
+            {/if}
           {:else}
             <span class="ui-note">deleted</span>
           {/if}
@@ -204,8 +230,12 @@ const label = $derived(
   background: repeating-linear-gradient(-45deg, var(--wash) 0 5px, transparent 5px 8px);
 }
 
-.shelf:not([data-concept='durable']) {
+.shelf[data-concept='volatile'] {
   border-style: dashed;
+}
+
+.shelf[data-concept='lost'] {
+  border-style: dotted;
 }
 
 .name {
@@ -217,6 +247,23 @@ const label = $derived(
   height: 100%;
   border: 0;
   white-space: nowrap;
+}
+
+small {
+  font-size: var(--text-min);
+  letter-spacing: -0.03em;
+  line-height: 1;
+}
+
+.beyond {
+  position: sticky;
+  left: 4rem;
+  grid-area: 1 / 2 / 2 / -1;
+  justify-self: start;
+}
+
+.outside {
+  opacity: 0;
 }
 
 .shelf .name > b {
@@ -276,6 +323,7 @@ const label = $derived(
 
 .cell :global(.entry) {
   flex: auto;
+  width: auto;
   padding-inline: 1px;
 }
 
@@ -331,7 +379,7 @@ const label = $derived(
   border-radius: 0.4rem 0.4rem 0 0;
 }
 
-.crowded .miss span {
+.crowded :is(.miss span, small) {
   display: none;
 }
 

@@ -47,7 +47,7 @@ div :global([data-part='found']) {
 
 div :global(.entry[data-concept='lost']) {
   background: var(--c-corrupt-wash);
-  border: 2px dashed var(--wrong);
+  border: 2px dotted var(--wrong);
 
   & > :global(*) {
     display: none;

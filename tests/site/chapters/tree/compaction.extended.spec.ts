@@ -77,6 +77,40 @@ test('the reader reads any entry, and writes and merges keys of their own', {
   expect((await merge.boundingBox())!.height).toBe(height);
 });
 
+test('on a phone, no key is cut off, and no table looks empty', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto(PAGE);
+  const merge = await startFigure(page, 'merge');
+  await expect(merge.getByText('more keys')).toBeHidden();
+  const field = merge.getByLabel('Key', { exact: true });
+  for (const key of ['strawberry', 'watermelon', 'blueberry']) {
+    await field.fill(key);
+    await merge.getByRole('button', { name: 'Put', exact: true }).click();
+    await toTheEnd(merge);
+    expect(await field.evaluate((input) => input.scrollWidth - input.clientWidth), key).toBe(0);
+  }
+  const faults = () =>
+    merge.locator('.view').evaluate((view) =>
+      [...view.querySelectorAll('.shelf')].flatMap((shelf) => {
+        const name = shelf.querySelector('.name')!;
+        const [start, end] = [
+          name.getBoundingClientRect().right,
+          view.getBoundingClientRect().right,
+        ];
+        const boxes = [...shelf.querySelectorAll('.entry, .beyond')]
+          .filter((one) => one.checkVisibility({ opacityProperty: true }))
+          .map((one) => one.getBoundingClientRect())
+          .filter(({ left, right }) => right > start && left < end);
+        const isWhole = boxes.every(({ left, right }) => left >= start - 1 && right <= end + 1);
+        return boxes.length > 0 && isWhole ? [] : name.textContent;
+      }),
+    );
+  for (const left of [0, 25, 50, 1000]) {
+    await merge.locator('.view').evaluate((view, at) => view.scrollTo(at, 0), left);
+    await expect.poll(faults).toEqual([]);
+  }
+});
+
 test('a kept entry follows the slider to the new table', async ({ page }) => {
   await page.goto(PAGE);
   const merge = await startFigure(page, 'merge');
