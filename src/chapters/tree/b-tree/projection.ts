@@ -57,8 +57,9 @@ export interface BothState {
   readonly tablesRead?: readonly number[] | undefined;
   /** The tables that the latest request wrote, in a flush or a compaction. */
   readonly tablesWritten: readonly number[];
-  /** The number of batches in the LSM tree's log since its last flush. */
-  readonly logged: number;
+  /** The keys of each batch in the LSM tree's log since its last flush. */
+  readonly logged: readonly (readonly string[])[];
+  readonly pageBytes: number;
 }
 
 const NO_TREE: TreeState = {
@@ -75,7 +76,8 @@ export const NOTHING: BothState = {
   tree: NO_TREE,
   keys: 0,
   tablesWritten: [],
-  logged: 0,
+  logged: [],
+  pageBytes: 0,
 };
 
 /** Returns the kind of I/O by which the figure compares the trees under the current load. */
@@ -106,6 +108,18 @@ export function heightOf({ live }: TreeState): number {
   return Math.max(0, ...[...live.values()].map(({ level }) => level));
 }
 
+/** Returns the pages of a level, in key order. */
+export function pagesOf({ live }: TreeState, level: number): TreePage[] {
+  const pages = [...live.values()].filter((page) => page.level === level);
+  return pages.sort((a, b) => (a.firstKey < b.firstKey ? -1 : 1));
+}
+
+/** Returns the leaf whose range includes a key. */
+export function leafOf(tree: TreeState, key: string): TreePage | undefined {
+  const leaves = pagesOf(tree, 0);
+  return leaves.findLast(({ firstKey }) => firstKey <= key) ?? leaves[0];
+}
+
 /** Returns the position in `parents` of the branch above the page at position `at` of its level. */
 export function parentOf(at: number, parents: readonly TreePage[]): number {
   let children = 0;
@@ -130,17 +144,21 @@ export function projectBoth(state: BothState, { event }: Recorded<BothEvent>): B
     tablesWritten:
       event.type === 'table.finish' ? [...state.tablesWritten, event.table] : state.tablesWritten,
     // The batch that finds the memtable full is the first record of the new log.
-    logged: event.type === 'store.flush.end' ? 1 : state.logged,
+    logged: event.type === 'store.flush.end' ? state.logged.slice(-1) : state.logged,
   };
 }
 
 function projectClient(state: BothState, event: ClientEvent): BothState {
   const tree = { ...state.tree, touched: [], isVacuumed: false };
   switch (event.type) {
+    case 'client.open':
+      return { ...state, pageBytes: event.pageBytes };
     case 'client.load':
       return { ...state, load: event, countsBefore: state.counts };
-    case 'client.write':
-      return { ...state, tree, tablesRead: undefined, tablesWritten: [], logged: state.logged + 1 };
+    case 'client.write': {
+      const logged = [...state.logged, event.keys];
+      return { ...state, tree, tablesRead: undefined, tablesWritten: [], logged };
+    }
     case 'client.get':
     case 'client.scan':
       return { ...state, tree, tablesRead: [], tablesWritten: [] };

@@ -10,7 +10,7 @@ import { type BothAction, type BothEvent, BothWorld } from './world.ts';
 
 export const SIZES: Sizes = { memtableBytes: 4096, pageBytes: 512, memoryBytes: 16384 };
 /** The default number of keys per write batch. */
-const BATCH = 8;
+export const BATCH = 8;
 const KEYS_MAX = 2400;
 
 export const OPEN: BothAction = { do: 'open', ...SIZES };

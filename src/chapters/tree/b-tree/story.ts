@@ -13,6 +13,8 @@ type BothPassage = Passage<BothAction, BothState, BothEvent>;
 
 const LOAD_MS = 3000;
 const EVENT_MS = 100;
+/** The time in which a batch's keys or pages travel, one after another. */
+const TRAVEL_MS = 2400;
 /** Keys in order reach at most this many leaves, through splits of the last one. */
 const ADJACENT_LEAVES_MAX = 3;
 
@@ -30,7 +32,7 @@ export const BOTH_EVENTS: Descriptions<ClientEvent, BothState> = {
     `Both trees start empty, with ${memoryBytes / 1024} KiB of memory each. The B-tree uses ${pageBytes}-byte pages.`,
   'client.load': (load) => `The client runs ${loadText(load)} on both trees.`,
   'client.write': ({ keys }) =>
-    `The client writes a batch of ${plural(keys, 'key')}, which both trees must make durable.`,
+    `The client writes a batch of ${plural(keys.length, 'key')}, which both trees must make durable.`,
   'client.get': ({ key }) => sentence`The client reads ${code(key)}.`,
   'client.scan': ({ from, limit }) =>
     sentence`The client scans ${limit} keys, starting at ${code(from)}.`,
@@ -65,12 +67,14 @@ export function narrateBoth(passage: BothPassage): StepDrafts {
   return [
     {
       caption: passage.describe(entries[0]),
+      phrase: 'Both trees receive the same requests',
+      name: 'Load',
       until: end,
       motionMs: Math.min(LOAD_MS, entries.length * EVENT_MS),
       focus: 'disk',
       code: passage.find('btree.commit') ? 'lastCommit' : read,
     },
-    { caption: costText(after), focus: 'totals', code: 'summary' },
+    { caption: costText(after), name: 'Total', focus: 'totals', code: 'summary' },
   ];
 }
 
@@ -87,19 +91,29 @@ function narrateBatch(passage: BothPassage, keys: number): StepDrafts {
   const above = branches > 0 ? ` and ${plural(branches, 'branch page')}` : '';
   const height = heightOf(passage.before.tree);
   const isTaller = height > 0 && pages.some(({ event }) => event.level > height);
+  const logged = passage.entries.findLast(({ node }) => node === 1) ?? passage.find('client.write');
+  const counting = { at: passage.end, legs: [passage.entries.at(-1)], motionMs: TRAVEL_MS };
   return [
     {
       caption: flush
         ? `The LSM tree flushes its full memtable to a table, and logs the ${plural(keys, 'new key')}.`
         : `The LSM tree appends the ${plural(keys, 'key')} to its log as one record.`,
       from: passage.find('client.write'),
-      at: passage.entries.find(({ node }) => node === 2)?.index,
+      phrase: 'The LSM tree appends one record',
+      name: 'Log',
+      at: logged,
+      legs: [logged],
+      motionMs: TRAVEL_MS,
       focus: 'log',
       code: flush ?? 'append',
     },
     {
       caption: 'The B-tree has to rewrite every leaf page that receives a key.',
+      phrase: 'The B-tree finds each key’s leaf',
+      name: 'Leaves',
       until: commit,
+      legs: [commit],
+      motionMs: TRAVEL_MS,
       code: 'insert',
       focus: 'pages',
     },
@@ -107,18 +121,25 @@ function narrateBatch(passage: BothPassage, keys: number): StepDrafts {
       caption: isTaller
         ? `The root was full, so it split under a new root. The B-tree wrote ${plural(leaves, 'leaf page')}${above}.`
         : `${spread} B-tree wrote ${plural(leaves, 'leaf page')}${added}${above}.`,
-      at: vacuum ? undefined : passage.end,
+      ...(!vacuum && {
+        ...counting,
+        phrase: `The B-tree writes ${plural(pages.length, 'whole page')}`,
+      }),
+      name: 'Pages',
       code: isTaller ? 'rootSplit' : 'pages',
       focus: 'pages',
     },
     vacuum && {
       caption: 'Most of the file is garbage by now, so a vacuum copies the tree to a new file.',
-      at: passage.end,
+      ...counting,
+      phrase: 'A vacuum copies the whole tree',
+      name: 'Vacuum',
       code: vacuum,
       focus: 'pages',
     },
     {
       caption: costText(passage.after),
+      name: 'Total',
       focus: 'totals',
       code: vacuum || flush ? 'summary' : 'commit',
     },

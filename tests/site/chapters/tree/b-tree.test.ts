@@ -7,7 +7,12 @@ import {
   resultOf,
   SOLUTION,
 } from '../../../../src/chapters/tree/b-tree/choose.ts';
-import { costOf, fullBarBytes, parentOf } from '../../../../src/chapters/tree/b-tree/projection.ts';
+import {
+  costOf,
+  fullBarBytes,
+  leafOf,
+  parentOf,
+} from '../../../../src/chapters/tree/b-tree/projection.ts';
 import {
   atScale,
   both,
@@ -52,7 +57,9 @@ describe('the figure of both trees', () => {
 
   test.each([8, 48, 56, 320])('the log and the tables that are drawn hold all %i keys', (keys) => {
     const { levels, logged } = resultOfRun(both, [OPEN, loadOf('inserts', keys)]).state;
-    expect(liveTables(levels).reduce((sum, { entries }) => sum + entries, 8 * logged)).toBe(keys);
+    expect(
+      liveTables(levels).reduce((sum, { entries }) => sum + entries, logged.flat().length),
+    ).toBe(keys);
   });
 
   test('the drawing matches the statistics of the tree', () => {
@@ -75,6 +82,18 @@ describe('the figure of both trees', () => {
     }
     const { btree } = state.counts ?? {};
     expect(btree?.spaceBytes).toBe(state.tree.pages * SIZES.pageBytes);
+  });
+
+  test('each key of a batch travels to a leaf that the batch rewrites', () => {
+    for (const kind of ['inserts', 'in order'] as const) {
+      const before = resultOfRun(both, both.script).state;
+      const { tree, logged } = resultOfRun(both, [...both.script, loadOf(kind, 8)]).state;
+      const replaced = [...before.tree.live.values()].filter(
+        ({ page, level }) => level === 0 && !tree.live.has(page),
+      );
+      const targets = logged.at(-1)!.map((key) => leafOf(before.tree, key));
+      expect(new Set(targets)).toEqual(new Set(replaced));
+    }
   });
 
   test('the first leaf of a branch is drawn under that branch', () => {
