@@ -153,7 +153,7 @@ form {
 
   /* The longest key fits only in a proportional font. */
   form :global(label > input.control) {
-    padding-inline: 2px;
+    padding-inline: 3px 0;
     font-family: inherit;
   }
 

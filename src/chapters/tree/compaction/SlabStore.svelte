@@ -49,7 +49,7 @@ function read({ currentTarget, clientX, detail }: MouseEvent): void {
       <span
         class="slab"
         data-role={role}
-        data-part="slab-{pile}-{number}"
+        data-part="{pile}-{number}"
         style:--start={start / keyCount}
         style:width={cssPercent(end - start, keyCount)}
         style:bottom={cssPercent(y, ceiling)}
@@ -59,7 +59,7 @@ function read({ currentTarget, clientX, detail }: MouseEvent): void {
         <span class="entry-stripes"></span>
       </span>
       {#if isRewritten && isCopying}
-        {const trip = { from: `slab-${pile}-${number}`, to: pile, span: COPY, resizes: true }}
+        {const trip = $derived({ from: `${pile}-${number}`, to: pile, span: COPY, resizes: true })}
         <span class="copy" {@attach travel(() => progress, trip)}></span>
       {/if}
     {/each}

@@ -30,7 +30,7 @@ export function writesWith(setup: Partial<Setup>, batches?: number) {
 /** The actions of the figure's first press. */
 export const WRITTEN = treesAfter({});
 
-/** Returns the outcome that a store's tables take `kibibytes`. */
+/** Returns the outcome that a store's tables occupy `kibibytes`. */
 export function spaceIs(policy: Policy, kibibytes: number) {
   return (state: TreesState) => Math.round(spaceOf(state[policy]) / 1024) === kibibytes;
 }

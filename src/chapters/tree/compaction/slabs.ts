@@ -38,7 +38,7 @@ export function topOf(slabs: readonly Slab[]): number {
   return Math.max(0, ...slabs.map(({ bottom, height }) => bottom + height));
 }
 
-/** Returns the slabs of all levels. A compaction's outputs stand in front of its inputs. */
+/** Returns the slabs of all levels. A compaction's outputs are drawn in front of its inputs. */
 export function slabsOf({ levels, waiting, compaction, flushing }: LevelsState): Slab[] {
   const roleOf = ({ number }: Slab): Slab['role'] => {
     if (waiting.some((table) => table.number === number)) return 'pending';
