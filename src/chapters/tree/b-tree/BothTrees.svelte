@@ -48,7 +48,7 @@ const hasArrived = (nth: number) => progress >= spanOf(nth, batch)[1];
 /** The tree keeps its shape until all keys have arrived, and each key marks its leaf. */
 const isArriving = $derived(phase === 'Leaves' && progress < ARRIVAL);
 const shape = $derived(isArriving ? player.leg!.before.tree : now.tree);
-const leaves = $derived(batch.map((key) => leafOf(shape, key)?.page ?? -1));
+const leaves = $derived(batch.map((key) => leafOf(shape, now.tree, key) ?? -1));
 const marked = $derived(leaves.filter((_, nth) => hasArrived(nth)));
 const tree = $derived(isArriving ? { ...shape, touched: marked } : shape);
 const targetOf = (nth: number) => (phase === 'Log' ? `logged-${nth}` : `page-${leaves[nth]}`);

@@ -26,6 +26,7 @@ export interface TreePage {
   readonly entries: number;
   /** For a branch, the key that separates its first two children. */
   readonly firstKey: string;
+  readonly replaces: number;
 }
 
 export interface TreeState {
@@ -114,10 +115,10 @@ export function pagesOf({ live }: TreeState, level: number): TreePage[] {
   return pages.sort((a, b) => (a.firstKey < b.firstKey ? -1 : 1));
 }
 
-/** Returns the leaf whose range includes a key. */
-export function leafOf(tree: TreeState, key: string): TreePage | undefined {
-  const leaves = pagesOf(tree, 0);
-  return leaves.findLast(({ firstKey }) => firstKey <= key) ?? leaves[0];
+/** Returns the leaf of `before` that received a key in the commit that led to `after`. */
+export function leafOf(before: TreeState, after: TreeState, key: string): number | undefined {
+  const rewritten = pagesOf(after, 0).filter(({ replaces }) => before.live.has(replaces));
+  return rewritten.findLast(({ firstKey }) => firstKey <= key)?.replaces;
 }
 
 /** Returns the position in `parents` of the branch above the page at position `at` of its level. */
@@ -198,12 +199,12 @@ function projectTree(tree: TreeState, event: EngineEvent): TreeState {
 }
 
 function projectPage(tree: TreeState, event: EventOf<'btree.page.write'>): TreeState {
-  const { page, level, entries } = event;
-  const made = { page, level, entries, firstKey: text(event.firstKey) };
+  const { page, level, entries, replaces } = event;
+  const made = { page, level, entries, replaces, firstKey: text(event.firstKey) };
   if (tree.file !== 0 && event.tree !== tree.file)
     return { ...tree, copied: new Map([...tree.copied, [page, made]]) };
   const live = new Map(tree.live);
-  live.delete(event.replaces);
+  live.delete(replaces);
   live.set(page, made);
   return { ...tree, live, pages: Math.max(tree.pages, page + 1), touched: [...tree.touched, page] };
 }

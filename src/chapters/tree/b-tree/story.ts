@@ -101,7 +101,7 @@ function narrateBatch(passage: BothPassage, keys: number): StepDrafts {
       from: passage.find('client.write'),
       phrase: 'The LSM tree appends one record',
       name: 'Log',
-      at: logged,
+      until: logged,
       legs: [logged],
       motionMs: TRAVEL_MS,
       focus: 'log',

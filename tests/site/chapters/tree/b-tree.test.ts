@@ -91,8 +91,8 @@ describe('the figure of both trees', () => {
       const replaced = [...before.tree.live.values()].filter(
         ({ page, level }) => level === 0 && !tree.live.has(page),
       );
-      const targets = logged.at(-1)!.map((key) => leafOf(before.tree, key));
-      expect(new Set(targets)).toEqual(new Set(replaced));
+      const targets = logged.at(-1)!.map((key) => leafOf(before.tree, tree, key));
+      expect(new Set(targets)).toEqual(new Set(replaced.map(({ page }) => page)));
     }
   });
 
