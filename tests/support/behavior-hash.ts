@@ -16,6 +16,7 @@ type Fields = Readonly<Record<string, readonly string[]>>;
 /** Only the error codes in these fields count. The same applies to a `message` of any event. */
 const IGNORED: Fields = {
   'check.verdict': ['reason', 'reasons'],
+  'client.write': ['names'],
   'compaction.begin': ['reason'],
   'picker.write': ['what'],
   'raft.drop': ['reason'],

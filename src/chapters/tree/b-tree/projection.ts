@@ -157,7 +157,7 @@ function projectClient(state: BothState, event: ClientEvent): BothState {
     case 'client.load':
       return { ...state, load: event, countsBefore: state.counts };
     case 'client.write': {
-      const logged = [...state.logged, event.keys];
+      const logged = [...state.logged, event.names];
       return { ...state, tree, tablesRead: undefined, tablesWritten: [], logged };
     }
     case 'client.get':

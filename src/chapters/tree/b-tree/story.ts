@@ -32,7 +32,7 @@ export const BOTH_EVENTS: Descriptions<ClientEvent, BothState> = {
     `Both trees start empty, with ${memoryBytes / 1024} KiB of memory each. The B-tree uses ${pageBytes}-byte pages.`,
   'client.load': (load) => `The client runs ${loadText(load)} on both trees.`,
   'client.write': ({ keys }) =>
-    `The client writes a batch of ${plural(keys.length, 'key')}, which both trees must make durable.`,
+    `The client writes a batch of ${plural(keys, 'key')}, which both trees must make durable.`,
   'client.get': ({ key }) => sentence`The client reads ${code(key)}.`,
   'client.scan': ({ from, limit }) =>
     sentence`The client scans ${limit} keys, starting at ${code(from)}.`,

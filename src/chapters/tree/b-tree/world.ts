@@ -16,7 +16,7 @@ export type BothAction = ({ readonly do: 'open' } & Sizes) | ({ readonly do: 'lo
 export type ClientEvent =
   | ({ readonly type: 'client.open' } & Sizes)
   | ({ readonly type: 'client.load' } & Load)
-  | { readonly type: 'client.write'; readonly keys: readonly string[] }
+  | { readonly type: 'client.write'; readonly keys: number; readonly names: readonly string[] }
   | { readonly type: 'client.get'; readonly key: string }
   | { readonly type: 'client.scan'; readonly from: string; readonly limit: number }
   | {
@@ -121,10 +121,10 @@ export class BothWorld {
 }
 
 function eventOf(step: Step): ClientEvent {
-  if (step.do === 'write')
-    return { type: 'client.write', keys: step.operations.map(([key]) => key) };
   if (step.do === 'get') return { type: 'client.get', key: step.key };
-  return { type: 'client.scan', from: step.from, limit: SCAN_KEYS };
+  if (step.do === 'scan') return { type: 'client.scan', from: step.from, limit: SCAN_KEYS };
+  const names = step.operations.map(([key]) => key);
+  return { type: 'client.write', keys: names.length, names };
 }
 
 /** Applies a step to one structure. */

@@ -133,7 +133,7 @@ function placed(
   return { ...state, levels: next, waiting: without(state.waiting, numbers) };
 }
 
-export function without(tables: readonly LevelTable[], numbers: readonly number[]): LevelTable[] {
+function without(tables: readonly LevelTable[], numbers: readonly number[]): LevelTable[] {
   return tables.filter(({ number }) => !numbers.includes(number));
 }
 
