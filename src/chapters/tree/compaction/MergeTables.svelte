@@ -83,6 +83,7 @@ const label = $derived(
   {const isTraveling = $derived(shelf.concept === 'volatile' && !holds(before.output, entry))}
   {const source = $derived((isTraveling && live.findLast((one) => holds(one, entry))) || shelf)}
   {const isLeaving = $derived(isFalling || shelf.concept === 'lost')}
+  {const record = $derived(shelf.concept === 'volatile' ? 'volatile' : undefined)}
   <!-- It is no tab stop, because the key field offers the same read. -->
   <button
     class={[
@@ -105,7 +106,7 @@ const label = $derived(
     onclick={() => onread?.(entry.key)}
   >
     {#if onread}<span class="sr-only">Read {entry.key}:</span>{/if}
-    <Card entry={{ ...entry, ...(isDropped && { record: 'lost' }) }} />
+    <Card entry={{ ...entry, record: isDropped ? 'lost' : record }} />
   </button>
   {#if isDropped && !before.dropped.includes(entry.sequence)}{@render cell(entry, shelf, true)}{/if}
 {/snippet}
