@@ -62,7 +62,7 @@ function explain(): void {
     <div>{@render children()}</div>
     {#each tiles as tile (tile.nth)}
       {const progress = $derived(isSettled ? 1 : ramp(player.nowTicks, tile.span))}
-      {const [x, y] = $derived(interpolateArray(tile.from, [...tile.to])(easeSinInOut(progress)))}
+      {const [x, y] = $derived(interpolateArray(tile.from, tile.to)(easeSinInOut(progress)))}
       <span
         class="entry-card"
         data-concept={tile.record}

@@ -1,7 +1,7 @@
 // The geometry of SyncLane.svelte. Coordinates are percentages, so a lane fills any width.
 
 /** The top left corner of an object, in the area below the lane's labels. */
-export type Point = readonly [x: number, y: number];
+export type Point = [x: number, y: number];
 
 /** A write, which travels between two points during a span of virtual time. */
 export interface Tile {

@@ -27,7 +27,11 @@ test('both stores serve the same clients', { tag: '@phone' }, async ({ page, has
   await expect(totals(groups)).toHaveText([/24\s+syncs.*37\.8 ms/s, /7\s+syncs.*3\.9 ms/s]);
   await press(groups.getByRole('radio', { name: '100' }), hasTouch);
   await toTheEnd(groups);
-  await expectCaptionAfter(groups.locator('.figure-caption'), groupCommit, loadUnder({}, LOADS[1]));
+  await expectCaptionAfter(
+    groups.locator('.figure-caption'),
+    groupCommit,
+    loadUnder({}, LOADS[1]).map((action) => ({ ...action })),
+  );
 });
 
 test('a press on a lane pauses the race, and a power cut keeps what it has counted', {
