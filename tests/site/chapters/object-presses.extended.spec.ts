@@ -20,6 +20,8 @@ const PAGES: Record<string, string> = {
   'hash-table': 'memory/key-value-store',
   'compare-keys': 'memory/typescript',
   manifest: 'tree/manifest',
+  'table-lookup': 'tree/table',
+  'read-path': 'tree/read-path',
   'both-trees': 'tree/b-tree',
   overwrite: 'tree/page-recovery',
   'rollback-journal': 'tree/page-recovery',
@@ -158,7 +160,7 @@ test('tree/read-path: the runs that cannot hold a missing key say so', async ({ 
   await figure.getByRole('textbox').fill('zebra');
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
-  await expect(figure.getByText('key out of range')).toHaveCount(5);
+  await expect(figure.getByText('out of range')).toHaveCount(5);
 });
 
 test('tree/manifest: a referral leads from a sheet to its section', { tag: '@phone' }, async ({

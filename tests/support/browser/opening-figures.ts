@@ -11,8 +11,6 @@ const CONTROLS_MAX_OF: Record<string, number> = {
   'transactions/races/': 4,
 };
 const LAPTOP = { width: 1440, height: 790 };
-/** These drawings need a window of 700 px. */
-const PHONE_HEIGHT_OF: Record<string, number> = { 'tree/table/': 700, 'tree/read-path/': 700 };
 /** The SQL lab and the live cluster pin their playback controls instead, which their specs check. */
 const OTHER_PAGES = /^(challenges\/.+|lab\/(storage|transactions|world)\/|memory\/typescript\/)$/;
 
@@ -35,12 +33,11 @@ export async function checkOpeningFigure(page: Page, path: string): Promise<void
     .poll(() => bottomOf(figure), 'a laptop shows the figure on arrival')
     .toBeLessThanOrEqual(LAPTOP.height);
 
-  const height = PHONE_HEIGHT_OF[path] ?? SHORT_PHONE.height;
-  await page.setViewportSize({ ...SHORT_PHONE, height });
+  await page.setViewportSize(SHORT_PHONE);
   const header = await page.locator('header.header').boundingBox();
   await soft
     .poll(() => heightFromDrawing(figure), 'a phone shows the drawing, the caption and Step')
-    .toBeLessThanOrEqual(height - header!.height);
+    .toBeLessThanOrEqual(SHORT_PHONE.height - header!.height);
 
   if (CHAPTERS.has(path)) {
     const controls = await controlsOf(figure);

@@ -51,9 +51,9 @@ function show(counts: Counts): void {
   {children}
 >
   {#snippet arena(judge, changed)}
-    <Figure {player} question="How many blocks are read from disk?" stageHeight="24rem">
+    <Figure {player} question="How many blocks are read from disk?" stageHeight="22.5rem">
       {#snippet stage()}
-        <Levels now={player.state} />
+        <Levels {player} />
       {/snippet}
     </Figure>
     <form

@@ -1,164 +1,219 @@
 <script lang="ts">
-// The store's memtables and levels, newest on top. A line descends from the key through each source
-// that the lookup checks, and the blocks that it doesn't use turn gray.
+// The store's runs on one key axis, newest on top. The key's card falls through the memtables and past
+// the filters, which are in memory too. A block that it needs rises from the disk into a tray.
+import Card from '../../../kit/draw/lsm/Card.svelte';
+import FilterGate from '../../../kit/draw/lsm/FilterGate.svelte';
+import { hueOf } from '../../../kit/draw/lsm/layout.ts';
 import Medium from '../../../kit/draw/Medium.svelte';
+import { travel } from '../../../kit/draw/travel.svelte.ts';
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { cssPercent, plural } from '../../../kit/ui/format.ts';
-import { cachedKeys } from '../../../kit/worlds/projections/cache.ts';
-import type { AskedPlace, ReadState } from '../../../kit/worlds/reads/projection.ts';
-import { COUNTER } from '../../../kit/worlds/reads/world.ts';
-import { counterIn, type LevelRow, layoutLevels, placeOfKey } from './layout.ts';
+import { costOf } from '../../../kit/worlds/reads/projection.ts';
+import KeyAxis from './KeyAxis.svelte';
+import { type LevelRow, layoutLevels, placeOfKey, statusOf, stopOf } from './layout.ts';
+import { KEYS, type readPath } from './scenario.ts';
 
-/** `onkey` receives the key of a pressed tick, or the first key of a pressed block. */
-let { now, onkey }: { now: ReadState; onkey?: (key: string) => void } = $props();
+interface Props {
+  player: PlayerOf<typeof readPath>;
+  /** Receives the key of a pressed tick, or the first key of a pressed block. */
+  onkey?: (key: string) => void;
+  ondrag?: (key: string) => void;
+}
+let { player, onkey, ondrag }: Props = $props();
 
+const progress = () => player.leg?.progress;
+const before = $derived(player.leg?.before ?? player.state);
+const stop = $derived(stopOf(player.state));
+/** A run answers only when the card has arrived. */
+const now = $derived(stopOf(before) !== stop && (progress() ?? 1) < 0.7 ? before : player.state);
+const { reading } = $derived(now);
 const rows = $derived(layoutLevels(now));
-const cached = $derived(cachedKeys(now.cache));
-/** The source of each block's first use. A get with merge operands uses some blocks twice. */
-const from = $derived(
-  new Map(now.reading?.touched.toReversed().map(({ block, from }) => [block, from])),
-);
-const hasDots = $derived([...cached].some((block) => !from.has(block)));
-const isGet = $derived(now.reading?.kind === 'get');
-const x = $derived(now.reading?.key ? placeOfKey(now.reading.key) : undefined);
+const key = $derived(reading?.key ?? now.deleted.at(-1) ?? KEYS.deep);
+const value = $derived(reading?.value === null ? 'not found' : reading?.value);
+const used = $derived(rows.flatMap(({ boxes }) => boxes.filter(({ from }) => from)));
 /** The number of rows that the line crosses. A scan seeks in all of them. */
-const depth = $derived(
-  isGet
-    ? rows.findLastIndex((row) => row.asked.length > 0 || sourcesOf(row).length > 0) + 1
-    : rows.length,
-);
-
-/** The keys share a prefix, so their hues follow their positions instead of their letters. */
-const hueAt = (position: number) => Math.round(25 + 295 * position);
-
-function sourcesOf({ boxes }: LevelRow): ('cache' | 'file')[] {
-  return boxes.flatMap(({ key }) => from.get(key) ?? []);
-}
-
-function words({ filter, answer }: AskedPlace, row: LevelRow): string {
-  if (filter === 'no') return 'filter says no';
-  if (answer === 'nothing') return filter === 'maybe' ? 'false positive' : 'not here';
-  if (answer === 'delete') return 'tombstone';
-  if (now.reading?.key !== COUNTER) return 'found';
-  return `${answer === 'merge' ? 'add' : 'found'} ${counterIn(row)}`;
-}
-
-function statusOf(row: LevelRow, index: number): string {
-  const sources = sourcesOf(row);
-  const reads = sources.filter((source) => source === 'file').length;
-  const parts = row.asked.map((asked) => words(asked, row));
-  if (reads > 0) parts.push(plural(reads, 'disk read'));
-  else if (sources.length > 0) parts.push('cache hit');
-  else if (row.isMemory && now.reading?.kind === 'scan') parts.push('searched');
-  if (parts.length > 0 || !isGet) return parts.join(', ');
-  // Only an edited engine skips a source that may hold the key.
-  if (index < depth) return row.coversKey ? 'skipped' : 'key out of range';
-  if (now.reading?.value === undefined) return '';
-  return now.reading.value === null && !row.coversKey ? 'key out of range' : 'not needed';
-}
-
-const request = $derived.by(() => {
-  if (!now.reading) return undefined;
-  const { kind, key, value } = now.reading;
-  return `${kind} ${key}${value === undefined ? '' : ` → ${value ?? 'not found'}`}`;
-});
+const reached = $derived(rows.findLastIndex(({ asked, filter }) => asked[0] || filter) + 1);
+const depth = $derived(reading?.kind === 'scan' ? rows.length : reached);
+const isRising = $derived(player.entry?.event.type === 'table.block.read');
+const block = $derived(isRising && reading?.touched.at(-1)?.block);
+const trips = $derived([
+  { part: 'card', from: `stop:${stopOf(before)}` },
+  { part: `copy:${block}`, from: `block:${block}` },
+]);
 </script>
 
-{#snippet sources(isMemory: boolean)}
-  <ol aria-label="Runs, newest first">
-    {#each rows as row, index (row.name)}
-      {#if row.isMemory === isMemory}
-        <li>
-          <b>{row.name}</b>
-          <span
-            class={['strip', { memory: isMemory, pressable: onkey }]}
-            role="img"
-            aria-label={isMemory
-              ? `${row.ticks.length} keys`
-              : `${row.boxes.length} blocks, ${row.boxes.filter(({ key }) => cached.has(key)).length} of them in the cache`}
-          >
-            {#each row.ticks as key (key)}<i
-                class={[
-                  'tick entry-card ui-extent',
-                  { tombstone: index === 0 && now.deleted.includes(key) },
-                ]}
-                data-part={index === 0 && key === now.deleted.at(-1) ? 'tombstone' : undefined}
-                title={key}
-                style:--hue={hueAt(placeOfKey(key))}
-                style:left={cssPercent(placeOfKey(key))}
-                role="presentation"
-                onclick={() => onkey?.(key)}
-              ></i>{/each}
-            {#each row.boxes as box (box.key)}
-              <i
-                class={[
-                  'block entry-card ui-extent',
-                  { gray: now.reading, cached: cached.has(box.key) },
-                ]}
-                style:--hue={hueAt(box.x + box.width / 2)}
-                data-from={from.get(box.key)}
-                title={box.title}
-                style:left={cssPercent(box.x)}
-                style:width={cssPercent(box.width)}
-                role="presentation"
-                onclick={() => onkey?.(box.firstKey)}
-              ></i>
-            {/each}
-            {#if x !== undefined && index < depth}<i
-                class="line ui-extent"
-                style:left={cssPercent(x)}
-              ></i>{/if}
-          </span>
-          <span
-            class={['status', { ends: row.asked.some(({ ends }) => ends) }]}
-            data-part={row.places.join(' ')}
-          >
-            {statusOf(row, index)}
-          </span>
-        </li>
-      {/if}
-    {/each}
-  </ol>
+<!-- A place that holds the card while the get is there. -->
+{#snippet place(names: readonly string[], className = '')}
+  <span class="stop {className}" data-part={names.map((name) => `stop:${name}`).join(' ')}>
+    {#if names.includes(stop)}
+      <Card entry={value ? { key, value } : { key }} part="card {stop}" class={{ result: value }} />
+    {/if}
+  </span>
 {/snippet}
 
-<div class="ui-stack" style:position="relative">
-  {#if request}<b class="request ui-ellipsis" data-part="result">{request}</b>{/if}
-  <Medium kind="memory" note={request ? undefined : 'one tick per key, in key order'}>
-    {@render sources(true)}
+{#snippet run(row: LevelRow, index: number)}
+  <li class={{ 'ruled-out': row.filter === 'no', pressable: onkey }}>
+    <p class="ui-spread" style:flex-wrap="nowrap">
+      <b class="ui-ellipsis">{row.name}</b>
+      <span
+        class={['status', { ends: row.asked.at(-1)?.ends }]}
+        data-part={row.places.join(' ')}
+        data-bare
+      >
+        {reading && statusOf(row, reading, index < depth)}
+      </span>
+    </p>
+    <span
+      class={['strip', { memory: row.isMemory }]}
+      role="img"
+      aria-label={row.isMemory ? `${row.ticks.length} keys` : `${row.boxes.length} blocks`}
+    >
+      {#each row.ticks as key (key)}<i
+          class={[
+            'tick entry-card ui-extent',
+            { tombstone: index === 0 && now.deleted.includes(key) },
+          ]}
+          data-part={index === 0 && key === now.deleted.at(-1) ? 'tombstone' : undefined}
+          title={key}
+          style:left={cssPercent(placeOfKey(key))}
+          role="presentation"
+          onclick={() => onkey?.(key)}
+        ></i>{/each}
+      {#each row.boxes as box (box.key)}
+        <i
+          class="block ui-extent"
+          data-part="block:{box.key}"
+          data-from={box.from}
+          title={box.title}
+          style:left={cssPercent(box.x)}
+          style:width={cssPercent(box.width)}
+          role="presentation"
+          onclick={() => onkey?.(box.firstKey)}
+        ></i>
+      {/each}
+      {#if index < depth}<i class="line ui-extent"></i>{/if}
+      {#if row.isMemory}{@render place(row.places, 'on-axis')}{/if}
+    </span>
+  </li>
+{/snippet}
+
+<div
+  class="runs"
+  style:--x={cssPercent(placeOfKey(key))}
+  style:--hue={hueOf(KEYS.deep)}
+  {@attach travel(progress, trips)}
+>
+  <Medium kind="memory">
+    <div class="memtables">
+      <KeyAxis {key} {ondrag} />
+      <div class="tray" data-part="tray">
+        <b>{plural(costOf(reading).reads, 'block')} read</b>
+        <p class="ui-equal" style:--gap="2px" style:max-width="{2.25 * used.length}rem">
+          {#each used as box (box.key)}
+            <i class="block" data-part="copy:{box.key}" data-from={box.from}></i>
+          {/each}
+        </p>
+        {@render place(['result'])}
+      </div>
+      <ol aria-label="Memtables, newest first">
+        {#each rows as row, at (row.name)}{#if row.isMemory}{@render run(row, at)}{/if}{/each}
+      </ol>
+    </div>
   </Medium>
-  <Medium kind="disk" note="one box per block{hasDots ? '; a dot means cached' : ', in key order'}">
-    {@render sources(false)}
+  <Medium kind="memory" name="Filters" part="filters">
+    {#each rows.filter(({ isMemory }) => !isMemory) as { name, places, filter } (name)}
+      <div class="filter">
+        {@render place(places)}<FilterGate verdict={filter} />
+      </div>
+    {/each}
+  </Medium>
+  <Medium kind="disk" note="box = block">
+    <ol aria-label="Runs on disk, newest first">
+      {#each rows as row, at (row.name)}{#if !row.isMemory}{@render run(row, at)}{/if}{/each}
+    </ol>
   </Medium>
 </div>
 
 <style>
-.request {
+.runs {
+  --gutter: 9.25rem;
+  --card-width: 4.5rem;
+  --card-height: 1.3rem;
+  display: grid;
+  grid-template-columns: calc(var(--gutter) - 6px) minmax(0, 1fr);
+  gap: 6px;
+  font-size: var(--text-label);
+  line-height: 1.1;
+}
+
+.runs > :global([data-part='memory']) {
+  grid-column: 1 / -1;
+}
+
+/* The filters are an arm of the memory above them. */
+.runs > :global([data-part='filters']) {
+  margin-block-start: -8px;
+  padding: 13px 2px 0 4px;
+  border-block-start: 0;
+  border-radius: 0 0 6px 6px;
+}
+
+.memtables {
+  position: relative;
+  display: grid;
+  grid-template-columns: var(--gutter) minmax(0, 1fr);
+}
+
+li,
+.filter {
+  display: grid;
+  grid-template: auto 1fr / 100%;
+  height: calc(2.3rem + var(--stage-spare) / 10);
+  padding-block-start: 3px;
+}
+
+.filter {
+  grid-template: 100% / auto 1fr;
+  gap: 3px;
+}
+
+.stop {
+  display: flex;
+  align-self: center;
+  width: var(--card-width);
+  height: var(--card-height);
+}
+
+.runs :global(.on-axis) {
   position: absolute;
-  inset: 3px 3px auto auto;
-  max-width: calc(100% - 5.5rem);
-  padding-inline: var(--space-2);
+  inset: auto auto 0 var(--x);
+  width: var(--card-width);
+  translate: calc(-1 * var(--x));
+}
+
+/* The result has a line of its own on the card, so a long key cannot displace it. */
+.tray {
+  display: grid;
+  grid-template: auto 1fr 2rem / 100%;
+  gap: 2px;
+  margin: 0 var(--space-3) 0 -3px;
+  padding: 2px 3px;
+
+  & .stop,
+  & :global(.result) {
+    width: 100%;
+    height: 100%;
+  }
 }
 
 /* Only the replay of a failure highlights the result. */
-.request:global([data-focus]) {
-  max-width: 100%;
-  font-size: 1.1em;
+.tray :global(.entry[data-focus]) {
   color: var(--on-solid);
   background: var(--c-corrupt);
 }
 
-li {
-  display: grid;
-  grid-template-columns: 8rem minmax(0, 1fr) 10.5rem;
-  gap: 0 var(--space-3);
-  align-content: center;
-  align-items: center;
-  height: min(2.5rem, (var(--stage-room, 100rem) - 6.75rem) / 7);
-  white-space: nowrap;
-}
-
 .strip {
   position: relative;
-  height: 1.75rem;
 }
 
 .memory {
@@ -166,7 +221,7 @@ li {
 }
 
 .tick {
-  inset-block: 20%;
+  inset-block: 15%;
   border-width: 3px;
   translate: -50%;
 }
@@ -188,18 +243,14 @@ li {
 }
 
 .block {
-  border-color: var(--c-durable);
-  border-top-width: 5px;
-  border-radius: 0;
+  background: var(--c-durable-wash);
+  border: solid var(--c-durable);
+  border-width: 5px 1px 1px;
 }
 
-.gray {
+.ruled-out .block {
   background: var(--band);
-}
-
-.cached {
-  background: radial-gradient(circle, var(--c-volatile) 0 3.2px, transparent 3.8px)
-    var(--c-volatile-wash);
+  border-color: var(--line-strong);
 }
 
 .block[data-from='cache'] {
@@ -212,16 +263,14 @@ li {
 }
 
 .line {
-  inset-block: -3px;
+  left: calc(var(--x) - 1px);
   border-left: 2px solid var(--c-current);
   pointer-events: none;
-  translate: -50%;
 }
 
 .status {
+  flex: none;
   z-index: 1;
-  justify-self: start;
-  padding-inline: 2px;
   color: var(--ink-soft);
 }
 
@@ -230,21 +279,11 @@ li {
   color: var(--c-current);
 }
 
-@container figure (width < 40rem) {
-  li {
-    grid-template-columns: auto minmax(0, 1fr);
-    height: 2.5rem;
-    font-size: var(--text-label);
-    line-height: 1.25;
-  }
-
-  .strip {
-    grid-area: 2 / 1 / 3 / -1;
-    height: 1.125rem;
-  }
-
-  .status {
-    justify-self: end;
+@container figure (width < 36rem) {
+  .runs {
+    --gutter: 7.5rem;
+    --card-width: 3.6rem;
+    --text-label: var(--text-min);
   }
 }
 </style>

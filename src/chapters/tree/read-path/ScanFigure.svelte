@@ -1,7 +1,7 @@
 <script lang="ts">
 // The scan figure: a table with a column per sorted run and a row per key. The cursors move down
 // their columns, and the one with the smallest entry advances next.
-import { hueOf } from '../../../kit/draw/lsm/layout.ts';
+import Card from '../../../kit/draw/lsm/Card.svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { runOf, VERSIONS, verdictOn } from './scan-projection.ts';
@@ -18,25 +18,17 @@ function scanAt(snapshot: number): void {
 </script>
 
 {#snippet entry(version: Version)}
-  {const { sequence, value } = $derived(version)}
+  {const { sequence } = $derived(version)}
   {const verdict = $derived(verdictOn(version, now.snapshot))}
   {const hasCursor = $derived(now.cursors.some((at) => at?.sequence === sequence))}
   {const isPassed = $derived(now.passed.includes(sequence))}
-  <span
-    class={[
-      'entry entry-card',
-      {
-        tombstone: value === null,
-        skipped: isPassed && verdict !== 'shown',
-        newer: verdict === 'too new',
-      },
-    ]}
-    style:--hue={hueOf(version.key)}
-    data-part={now.current?.sequence === sequence ? 'cursor current' : hasCursor ? 'cursor' : null}
-  >
-    <b>{value ?? 'deleted'}</b> #{sequence}
-    <span class="sr-only">{isPassed ? verdict : ''} {hasCursor ? 'at a cursor' : ''}</span>
-  </span>
+  <Card
+    entry={version}
+    isHidden={isPassed && verdict !== 'shown'}
+    class={{ newer: verdict === 'too new' }}
+    part={now.current?.sequence === sequence ? 'cursor current' : hasCursor ? 'cursor' : ''}
+  />
+  <span class="sr-only">{isPassed ? verdict : ''} {hasCursor ? 'at a cursor' : ''}</span>
 {/snippet}
 
 <Figure {player} question="How does a scan merge five sorted runs?">
@@ -144,43 +136,48 @@ tfoot td,
   font-size: 1rem;
 }
 
-.entry {
-  display: inline-block;
-  padding: 2px 4px;
-  margin-inline: 1px;
-}
-
-.skipped {
-  background: none;
-  color: var(--ink-soft);
-  text-decoration: line-through;
-}
-
-.newer {
-  border-color: transparent;
-  color: var(--ink);
-  background: none;
-  outline: 2px dotted var(--line-strong);
-  outline-offset: -2px;
-}
-
-[data-part~='cursor'] {
-  border-color: var(--surface);
-  box-shadow: 0 0 0 2px var(--c-current);
-}
-
-[data-part~='current'] {
-  background: var(--c-current);
-  color: var(--on-solid);
-}
-
-@container figure (width < 40rem) {
+tbody :global {
   .entry {
-    padding-block: 0;
+    display: inline-flex;
+    gap: 0 0.3em;
+    width: auto;
+    height: auto;
+    padding: 2px 4px;
   }
 
-  .entry b {
-    display: block;
+  /* The row's heading names the key, so the card has room for its sequence number. */
+  .entry > b {
+    display: none;
+  }
+
+  .entry::after {
+    content: '#' attr(data-sequence);
+  }
+
+  .hidden,
+  .newer {
+    background: none;
+    color: var(--ink-soft);
+  }
+
+  .newer {
+    border: 2px dotted var(--line-strong);
+  }
+
+  [data-part~='cursor'] {
+    box-shadow: 0 0 0 2px var(--c-current);
+  }
+
+  [data-part~='current'] {
+    background: var(--c-current);
+    color: var(--on-solid);
+  }
+
+  @container figure (width < 40rem) {
+    .entry {
+      flex-direction: column;
+      padding-block: 0;
+    }
   }
 }
 </style>

@@ -6,7 +6,7 @@ import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { costOf } from '../../../kit/worlds/reads/projection.ts';
 import type { ReadAction } from '../../../kit/worlds/reads/world.ts';
-import { get, KEYS, readPath } from './scenario.ts';
+import { get, KEYS, readPath, scanOne } from './scenario.ts';
 
 /** Opens the store with an empty cache that is large enough for every block. */
 const OPEN: ReadAction = { do: 'open', cacheBlocks: 32, bitsPerKey: 16 };
@@ -71,7 +71,7 @@ const STEPS: readonly (readonly [id: string, ask: string, action: ReadAction, hi
   [
     'scan',
     'scan one key, starting at order 110, for which no run needs a second block',
-    { do: 'scan', key: 'order 110', limit: 1 },
+    scanOne('order 110'),
     'Filters don’t help a scan. It seeks in every run on disk, and the earlier gets have cached none of the blocks that it needs.',
   ],
 ];

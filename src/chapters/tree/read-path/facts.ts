@@ -4,9 +4,8 @@ import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import type { ReadAction } from '../../../kit/worlds/reads/world.ts';
 import type { MergeAction } from './scan-world.ts';
-import { KEYS, readPath } from './scenario.ts';
+import { readPath } from './scenario.ts';
 
-export const SHORT_SCAN: ReadAction = { do: 'scan', key: KEYS.deep, limit: 1 };
 export const WEAK_FILTERS: ReadAction = { do: 'open', cacheBlocks: 8, bitsPerKey: 1 };
 
 export const NEXT: MergeAction = { do: 'next' };

@@ -28,6 +28,7 @@ export const KEYS = {
 } as const;
 
 export const get = (key: string): ReadAction => ({ do: 'get', key });
+export const scanOne = (key: string): ReadAction => ({ do: 'scan', key, limit: 1 });
 export const remove = (key: string): ReadAction => ({ do: 'delete', key });
 
 export const readPath = defineScenario<ReadWorld, ReadAction, ReadState, ReadEvent>({
@@ -38,7 +39,7 @@ export const readPath = defineScenario<ReadWorld, ReadAction, ReadState, ReadEve
   opening: 'A store with data on every level is about to open.',
   poster: () => 1,
   prompt: (state) =>
-    `The memtables and ${state.layout.tables.length} tables form ${layoutLevels(state).length} sorted runs, and a key could be in any run. Press “Get an old key”, or select or type a key.`,
+    `The memtables and ${state.layout.tables.length} tables form ${layoutLevels(state).length} sorted runs, and a key could be in any run. Press “Get an old key”, or drag the key.`,
   narrate,
   buttons: (state) => whenOpen(state, [suggestion(state)]),
 });
@@ -49,8 +50,10 @@ const EXAMPLES = [
   { key: KEYS.missing, label: 'Get a missing key' },
 ] as const;
 
-/** Suggests each example in turn, and then a delete and a get of the deleted key. */
+/** Suggests each example, a delete and a get of the deleted key. A scan follows most other gets. */
 function suggestion({ reading, deleted }: ReadState): ActionButton<ReadAction> {
+  if (reading?.kind === 'get' && ![KEYS.fresh, KEYS.missing, ...deleted].includes(reading.key))
+    return { action: scanOne(reading.key), label: 'Compare a scan' };
   const examples = EXAMPLES.filter(({ key }) => !deleted.includes(key));
   const next = examples[examples.findIndex(({ key }) => key === reading?.key) + 1];
   const latest = deleted.at(-1);
@@ -61,49 +64,64 @@ function suggestion({ reading, deleted }: ReadState): ActionButton<ReadAction> {
     : { action: remove(KEYS.deep), label: 'Delete the old key' };
 }
 
+/** The time in which a block rises. */
+const BLOCK_MS = 1400;
+const LEG_TYPES: ReadonlySet<string> = new Set(['table.bloom', 'table.block.read', 'client.read']);
+
 type ReadPassage = Passage<ReadAction, ReadState, ReadEvent>;
 
 function narrate(passage: ReadPassage): StepDrafts {
-  const { action, after, end } = passage;
+  const { action, after } = passage;
   const last = passage.entries.at(-1);
   if (!last) return [{ caption: 'The store is not open yet.', code: 'nothing' }];
   if (action.do === 'get') return narrateGet(passage, action.key);
   const caption = passage.describe(last);
   if (action.do === 'delete')
     return [{ name: 'Tombstone', focus: 'tombstone', code: 'memtable.insert', caption }];
+  if (action.do !== 'scan')
+    return [{ name: 'Result', focus: 'disk', caption, code: after.reading ? 'summary' : 'setup' }];
   return [
-    action.do === 'scan' && {
-      until: end,
-      focus: 'disk',
+    {
+      ...motionOf(passage.entries, BLOCK_MS / 2),
+      focus: 'tray',
       name: 'Seeks',
       code: 'seek',
-      caption:
-        'Filters can’t help a scan, so it needs a block from every run that reaches its range.',
+      phrase: 'A scan can’t use the filters',
+      caption: [...caption, ' Filters can’t help a scan, so it seeks in every run.'],
     },
-    { name: 'Result', focus: 'disk', caption, code: after.reading ? 'summary' : 'setup' },
   ];
 }
 
-/** Returns the first filter check of one of these tables. */
-function filterCheck(passage: ReadPassage, places: readonly string[]) {
-  return passage.find('table.bloom', ({ event }) => places.includes(`table-${event.table}`));
+/** Returns the members of a step that plays these events, and moves the card or a block after some. */
+function motionOf(entries: ReadPassage['entries'], legMs: number) {
+  const legs = entries.filter(({ event }) =>
+    event.type === 'lookup.ask' ? event.run === 'memtable' : LEG_TYPES.has(event.type),
+  );
+  return { at: entries.at(-1), from: legs[0], legs, motionMs: Math.min(legs.length * legMs, 5000) };
 }
 
 function narrateGet(passage: ReadPassage, key: string): StepDrafts {
-  const { reading } = passage.after;
-  const asks = passage.all('lookup.ask');
+  const { entries, first, after } = passage;
+  const { reading } = after;
   const asked = reading?.asked ?? [];
-  const ruledOut = asked.filter(({ filter }) => filter === 'no');
-  const mistakes = asked.filter(({ filter, answer }) => filter === 'maybe' && answer === 'nothing');
-  const operands = asked.filter(({ answer }) => answer === 'merge');
-  const source = asked.find(({ ends }) => ends)?.place;
-  const row = layoutLevels(passage.after).find(({ places }) => places.includes(source ?? ''));
-  const places = (all: typeof asked) => all.map(({ place }) => place);
+  const row = layoutLevels(after).find(({ asked }) => asked.some(({ ends }) => ends));
+  const lastMemtable = passage.all('lookup.ask').findLast(({ event }) => event.run === 'memtable');
+  const maybe = passage.find('table.bloom', ({ event }) => event.verdict === 'maybe');
+  // The positions at which the memtables end, and at which the first filter lets the get pass.
+  const tablesAt = (lastMemtable?.index ?? first) + 1 - first;
+  const blocksAt = maybe ? maybe.index - first : -1;
+  const filters = entries.slice(tablesAt, blocksAt);
+  const refusals = filters.filter(({ event }) => event.type === 'table.bloom');
+  const memtables = {
+    ...motionOf(entries.slice(0, row?.isMemory ? undefined : tablesAt), 900),
+    name: 'Memtables',
+    phrase: 'The get checks the memtables first',
+  };
   if (row?.isMemory)
     return [
       {
-        name: 'Memtables',
-        focus: source,
+        ...memtables,
+        focus: row.places,
         code: 'walk',
         caption:
           reading?.value === null
@@ -111,47 +129,45 @@ function narrateGet(passage: ReadPassage, key: string): StepDrafts {
             : sentence`The get finds ${code(key)} in the ${row.name}. Older data can’t matter, so it checks no table.`,
       },
     ];
+  const mistakes = asked.filter(({ filter, answer }) => filter === 'maybe' && answer === 'nothing');
+  const operands = asked.filter(({ answer }) => answer === 'merge');
   const { reads } = costOf(reading);
   const isOrder = /^order \d{3}$/.test(key);
   // A get uses an operand's block twice, and the drawing does not show the second use.
   const cost = operands.length > 0 ? `read ${plural(reads, 'block')} from disk` : costText(reading);
   return [
     {
-      at: asks.findLast(({ event }) => event.run === 'memtable'),
-      focus: 'memory',
-      name: 'Memtables',
+      ...memtables,
+      focus: 'card',
       code: 'memtables',
-      phrase: 'The get checks the memtables first',
       caption: sentence`The get starts with the newest data, but neither memtable has ${code(key)}.`,
     },
-    ruledOut.length > 0 && {
-      at: asks[asked.findLastIndex(({ filter }) => filter === 'no')],
+    refusals.length > 0 && {
+      ...motionOf(filters, 800),
       name: 'Filters',
-      focus: places(ruledOut),
-      phrase: `Bloom filters rule out ${plural(ruledOut.length, 'table')}`,
-      code: filterCheck(passage, places(ruledOut)),
-      caption: `Bloom filters rule out ${plural(ruledOut.length, 'table')} without any disk read.`,
+      focus: 'card',
+      phrase: 'Each “no” rules out a table',
+      code: passage.find('table.bloom'),
+      caption: `Bloom filters, which are in memory, rule out ${plural(refusals.length, 'table')} without any disk read.`,
     },
-    mistakes.length > 0 && {
-      at: asks.at(-1),
+    maybe && {
+      ...motionOf(entries.slice(blocksAt, -1), BLOCK_MS),
       name: 'Blocks',
-      focus: places(mistakes),
-      phrase: 'A false positive costs a block search',
-      code: filterCheck(passage, places(mistakes)),
-      caption: `In ${plural(mistakes.length, 'table')}, a false positive makes the get search a block needlessly.`,
-    },
-    operands.length > 0 && {
-      at: asks.at(-1),
-      name: 'Operands',
-      focus: places(operands),
-      phrase: 'The get collects merge operands',
-      code: 'operand',
-      caption: `The get collects ${plural(operands.length, 'merge operand')} on the way, and continues to the base value.`,
+      focus: ['card', 'tray'],
+      phrase: 'Only a “maybe” needs a block',
+      code: operands.length > 0 ? 'operand' : maybe,
+      caption:
+        mistakes.length > 0
+          ? `In ${plural(mistakes.length, 'table')}, a false positive makes the get search a block needlessly.`
+          : operands.length > 0
+            ? `The get collects ${plural(operands.length, 'merge operand')} on the way, and continues to the base value.`
+            : `One filter says “maybe”, so the get ${reads > 0 ? 'reads one block of that table into memory' : 'needs one block, which is already in the cache'}.`,
     },
     {
+      ...motionOf(entries.slice(-1), BLOCK_MS),
       name: 'Result',
-      motionMs: 0,
-      focus: source ?? 'disk',
+      focus: 'tray',
+      phrase: 'The get returns its result',
       code: operands.length > 0 ? 'merged' : row ? 'found' : 'missing',
       caption: row
         ? `${operands.length > 0 ? 'The result is' : `${capitalize(row.name)} has the value`} “${reading?.value}”. The get checked ${asked.length} runs, and ${cost}.`

@@ -19,7 +19,7 @@ const largestBytes = $derived(Math.max(...(isText ? BLOCK_BYTES : plain.map(({ s
   <div class="ui-columns" style:--column="8rem" style:--gap="var(--space-2)">
     {#each now.tables as table, side (side)}
       {const name = $derived(side === 0 ? 'Uncompressed' : 'Compressed')}
-      <Table {name} part={name} concept={table.isFinished ? 'durable' : 'volatile'}>
+      <Table {name} part={name} note={table.blocks.length > 0 ? undefined : 'not written yet'}>
         <ol aria-label="{name} blocks" style:--rows={plain.length}>
           {#each table.blocks as { offset, size, contents }, index (offset)}
             {const isRead = $derived(now.read[side] === index)}

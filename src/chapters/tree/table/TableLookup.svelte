@@ -25,7 +25,7 @@ function actions({ buttons, state }: PlayerOf<typeof tableLookup>, tab: string) 
   question="How much does a lookup read?"
   storyPresses={2}
   stageLabel="Blocks"
-  stageHeight="23rem"
+  stageHeight="22.5rem"
   {actions}
   tabs={[
     { id: 'prefixes', label: 'Prefixes', body: prefixes },

@@ -13,10 +13,12 @@ export interface TableState {
   /** The key of the current or most recent lookup. */
   readonly key?: string;
   readonly filter?: 'no' | 'maybe';
-  /** The blocks of the small table that the search of the index has not ruled out. */
+  /** The blocks of the small table that the filter and the index have not ruled out. */
   readonly candidates: readonly number[];
   /** The only block that can hold the key. */
   readonly block?: number | undefined;
+  /** The entry of that block that the scan has reached. */
+  readonly entry?: number;
   /** The bytes of the small table that the current event refers to. */
   readonly examined?: Pick<Span, 'offset' | 'size'> | undefined;
   /** The result, once the lookup has ended. */
@@ -40,8 +42,10 @@ export function projectTable(state: TableState, { event }: Recorded<TableFigureE
       return { ...state, examined: { offset: event.offset, size: event.size } };
     case 'lookup.begin':
       return { ...NOT_OPEN, isOpen: state.isOpen, key: event.key, large: event.large };
-    case 'table.bloom':
-      return { ...state, filter: event.verdict, examined: spanOf('filter') };
+    case 'table.bloom': {
+      const candidates = event.verdict === 'no' ? [] : state.candidates;
+      return { ...state, filter: event.verdict, candidates, examined: spanOf('filter') };
+    }
     case 'lookup.separator': {
       const candidates = state.candidates.filter((block) =>
         event.order === 'after' ? block < event.block : block >= event.block,
@@ -57,8 +61,10 @@ export function projectTable(state: TableState, { event }: Recorded<TableFigureE
       const block = STOCK_SHAPE.blocks[event.block];
       return { ...state, examined: block?.entries[block.restarts[event.restart] as number]?.span };
     }
-    case 'lookup.entry':
-      return { ...state, examined: STOCK_SHAPE.blocks[event.block]?.entries[event.entry]?.span };
+    case 'lookup.entry': {
+      const examined = STOCK_SHAPE.blocks[event.block]?.entries[event.entry]?.span;
+      return { ...state, entry: event.entry, examined };
+    }
     case 'lookup.end':
       return { ...state, answer: { value: event.value } };
     default:

@@ -3,13 +3,18 @@
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
-import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, sizeText } from '../../../kit/ui/format.ts';
 import { sizeOf, type TableState } from './projection.ts';
 import type { Order } from './search.ts';
 import type { LookupEvent, TableAction, TableFigureEvent } from './world.ts';
 
 const CHECKSUM: CaptionPart = { field: 'checksum', text: 'checksum' };
+
+/** Returns the members of a step in which an object travels after each of these events. */
+function motionOf(...legs: NonNullable<StepDraft['legs']>) {
+  return { from: legs[0], at: legs.at(-1), legs, motionMs: 1700 };
+}
 
 export function narrate(passage: Passage<TableAction, TableState, TableFigureEvent>): StepDrafts {
   const { action, after } = passage;
@@ -35,9 +40,8 @@ export function narrate(passage: Passage<TableAction, TableState, TableFigureEve
     ];
   const key = code(after.key ?? '');
   const read = passage.find('table.block.read');
-  const block = `block:${after.block}`;
   const filter = {
-    at: passage.find('table.bloom'),
+    ...motionOf(passage.find('table.bloom')),
     name: 'Filter',
     focus: 'filter',
     phrase: 'The lookup checks the filter first',
@@ -45,7 +49,7 @@ export function narrate(passage: Passage<TableAction, TableState, TableFigureEve
   };
   const result = {
     name: 'Result',
-    focus: read ? block : 'filter',
+    focus: 'card',
     code: read ? 'result' : 'ruledOut',
     caption: ended(after),
   };
@@ -55,7 +59,7 @@ export function narrate(passage: Passage<TableAction, TableState, TableFigureEve
   return [
     filter,
     {
-      at: passage.all('lookup.separator').at(-1) ?? passage.find('large.index'),
+      ...motionOf(passage.all('lookup.separator').at(-1) ?? passage.find('large.index')),
       focus: after.large ? 'index' : `separator:${after.block}`,
       name: 'Index',
       code: 'index',
@@ -63,18 +67,18 @@ export function narrate(passage: Passage<TableAction, TableState, TableFigureEve
       caption: `The index, also in memory, shows that only block ${after.block} can hold the key.`,
     },
     {
-      at: read,
+      ...motionOf(read),
       name: 'Read',
-      focus: block,
-      phrase: 'Only that block is read from disk',
-      caption: sentence`The lookup reads that block from disk, and verifies its ${CHECKSUM}.`,
+      focus: `block:${after.block}`,
+      phrase: 'Only that block is read into memory',
+      caption: sentence`The lookup reads that block from disk into memory, and verifies its ${CHECKSUM}.`,
     },
     keys.length > 0 && {
-      at: scanned.at(-1),
-      focus: keys.map((one) => `key:${one}`),
+      ...motionOf(...scanned),
+      focus: `key:${keys.at(-1)}`,
       name: 'Search',
       code: 'search',
-      phrase: 'The lookup searches the block',
+      phrase: 'The search ends in memory',
       caption: sentence`Within the block, a binary search leads to ${code(keys[0] ?? '')}, and a scan from there stops at ${code(keys.at(-1) ?? '')}.`,
     },
     result,

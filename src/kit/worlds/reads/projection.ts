@@ -54,8 +54,6 @@ export interface Totals {
   readonly gets: number;
   readonly reads: number;
   readonly hits: number;
-  /** The number of Bloom filter false positives. */
-  readonly filterMistakes: number;
   /** The number of hits that an LRU cache would have had. */
   readonly lruHits: number;
 }
@@ -89,13 +87,7 @@ const LATEST_MAX = 4;
 const HOT_REQUESTS_MIN = 3;
 const HOT_SHARE_MIN = 1 / 16;
 
-const NO_TOTALS: Totals = {
-  gets: 0,
-  reads: 0,
-  hits: 0,
-  filterMistakes: 0,
-  lruHits: 0,
-};
+const NO_TOTALS: Totals = { gets: 0, reads: 0, hits: 0, lruHits: 0 };
 
 export const NOTHING_READ: ReadState = {
   setup: { cacheBlocks: 0, bitsPerKey: 0 },
@@ -159,7 +151,7 @@ function projectClient(state: ReadState, event: ReaderEvent): ReadState {
     }
     case 'client.deleted': {
       const others = state.deleted.filter((key) => key !== event.key);
-      return { ...state, deleted: [...others, event.key], reading: undefined };
+      return { ...state, deleted: [...others, event.key], reading: undefined, filter: undefined };
     }
     case 'client.scan':
       return { ...beginReading(state, 'scan', event.from), latest: [] };
@@ -190,9 +182,7 @@ function projectProbe(state: ReadState, event: EventOf<'lookup.ask'>): ReadState
   const { run, number, answer, ends } = event;
   const filter = run === 'table' && state.filter?.table === number ? state.filter : undefined;
   const place = { place: `${run}-${number}`, filter: filter?.verdict, answer, ends };
-  const next = updateReading(state, { asked: [...(state.reading?.asked ?? []), place] });
-  const isMistake = filter?.verdict === 'maybe' && answer === 'nothing';
-  return isMistake ? addToTotal(next, 'filterMistakes') : next;
+  return updateReading(state, { asked: [...(state.reading?.asked ?? []), place] });
 }
 
 function projectBlockUse(state: ReadState, block: Touched): ReadState {

@@ -11,7 +11,12 @@ import {
   NEXT,
   SEEK,
 } from '../../../../src/chapters/tree/read-path/facts.ts';
-import { layoutLevels, placeOfKey } from '../../../../src/chapters/tree/read-path/layout.ts';
+import {
+  layoutLevels,
+  placeOfKey,
+  statusOf,
+  stopOf,
+} from '../../../../src/chapters/tree/read-path/layout.ts';
 import { runOf, verdictOn } from '../../../../src/chapters/tree/read-path/scan-projection.ts';
 import { mergeScan } from '../../../../src/chapters/tree/read-path/scan-scenario.ts';
 import {
@@ -126,15 +131,53 @@ describe('the figure of the read path of a get', () => {
     },
   );
 
+  test('the card stops at every run that the get checks, and ends at the result', () => {
+    const { asked } = read(get(KEYS.deep)).state.reading!;
+    const played = run(readPath, scriptOf(readPath));
+    let state = readPath.initial;
+    const stops = played.entries.map((entry) => stopOf((state = readPath.project(state, entry))));
+    expect([...new Set(stops)]).toEqual(['axis', ...asked.map(({ place }) => place), 'result']);
+  });
+
+  test.each([1, 10])(
+    'with %i filter bits, each row shows what the engine did there',
+    (bitsPerKey) => {
+      const keys = [COUNTER, 'zebra', ...Array.from({ length: ORDERS }, (_, n) => orderKey(n))];
+      const actions: ReadAction[] = [{ do: 'open', cacheBlocks: 0, bitsPerKey }, ...keys.map(get)];
+      const { entries, spans } = run(readPath, { ...scriptOf(readPath), actions });
+      let state = readPath.project(readPath.initial, entries[0]!);
+      for (const { first, end } of spans.slice(1)) {
+        const events = entries.slice(first, end).map(({ event }) => event);
+        state = entries.slice(first, end).reduce(readPath.project, state);
+        for (const row of layoutLevels(state).filter(({ isMemory }) => !isMemory)) {
+          const own = events.filter(
+            (event) => 'table' in event && row.places.includes(`table-${event.table}`),
+          );
+          const isRead = own.some(({ type }) => type === 'table.block.read');
+          expect(row.filter).toBe(own.find((event) => event.type === 'table.bloom')?.verdict);
+          expect(row.boxes.some(({ from }) => from === 'file')).toBe(isRead);
+          expect(statusOf(row, state.reading!, false).startsWith('1 read')).toBe(isRead);
+        }
+      }
+    },
+  );
+
+  test('a delete leaves no card or answer of the previous get at a filter', () => {
+    const { state } = read(get(KEYS.missing), remove(KEYS.deep));
+    expect(stopOf(state)).toBe('axis');
+    expect(layoutLevels(state).filter(({ filter }) => filter)).toEqual([]);
+  });
+
   test('the suggestions lead to a deleted key, and never call that key old', () => {
     const actions: ReadAction[] = [];
-    const labels = Array.from({ length: 8 }, () => {
+    const labels = Array.from({ length: 9 }, () => {
       const [button] = readPath.buttons(read(...actions).state);
       actions.push(button!.action);
       return button!.label;
     });
     expect(labels).toEqual([
       'Get an old key',
+      'Compare a scan',
       'Get a recent key',
       'Get a missing key',
       'Delete the old key',
@@ -240,7 +283,11 @@ describe('the exercise: count block reads', () => {
   }, () => {
     expect(checkCounts(right).verdict).toBe('right');
     expect(Object.values(right)).toEqual([0, 1, 0, 1, 0, 3, 5]);
-    const last = QUESTIONS.at(-1);
-    expect(resultOfRun(countReads, last?.actions ?? []).state.totals.filterMistakes).toBe(0);
+    const asked = QUESTIONS.flatMap(
+      ({ actions }) => resultOfRun(countReads, actions).state.reading!.asked,
+    );
+    expect(
+      asked.filter(({ filter, answer }) => filter === 'maybe' && answer === 'nothing'),
+    ).toEqual([]);
   });
 });

@@ -30,14 +30,16 @@ async function open(page: Page, name = 'read-path', path = PAGE): Promise<Locato
 test('tree/read-path: a get descends only as far as its key', async ({ page }) => {
   const figure = await open(page);
   const statuses = figure.locator('.status');
-  await figure.getByRole('button', { name: 'a recent key' }).click();
-  await toTheEnd(figure);
+  for (const name of ['Compare a scan', 'a recent key']) {
+    await figure.getByRole('button', { name }).click();
+    await toTheEnd(figure);
+  }
   await expect(statuses.first()).toHaveText('found');
   await expect(statuses.last()).toHaveText('not needed');
   await figure.getByRole('textbox').fill('order 044');
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
-  await expect(statuses.last()).toHaveText('found, cache hit');
+  await expect(statuses.last()).toHaveText('cached: found');
 });
 
 test('tree/read-path: a pressed key is read, and its tombstone ends the next get', {
@@ -45,21 +47,56 @@ test('tree/read-path: a pressed key is read, and its tombstone ends the next get
 }, async ({ page, hasTouch }) => {
   const figure = await open(page);
   const { height } = (await figure.boundingBox())!;
-  const request = figure.locator('.request');
+  const request = figure.locator('.tray .entry');
   const pressAndWait = async (target: Locator) => {
     await press(target, hasTouch);
     await toTheEnd(figure);
   };
   await pressAndWait(figure.getByTitle('order 032', { exact: true }));
-  await expect(request).toHaveText('get order 032 → salted crab 32');
+  await expect(request).toHaveText(/order 032\s*salted crab 32/);
   await pressAndWait(figure.getByTitle(/^table 23, block 0/));
-  await expect(request).toHaveText('get order 003 → smoked crab 3');
+  await expect(request).toHaveText(/order 003\s*smoked crab 3/);
   await pressAndWait(figure.getByRole('button', { name: 'Delete', exact: true }));
   await expect(figure.locator('.tombstone[data-focus]')).toBeVisible();
   await pressAndWait(figure.locator('.tombstone'));
-  await expect(request).toHaveText('get order 003 → not found');
+  await expect(request).toHaveText(/order 003\s*not found/);
   await expect(figure.locator('.status').first()).toHaveText('tombstone');
   expect((await figure.boundingBox())?.height).toBe(height);
+});
+
+test('tree/read-path: a long key is truncated, but not its result', { tag: '@phone' }, async ({
+  page,
+}) => {
+  const figure = await open(page);
+  await figure.getByRole('textbox').fill('W'.repeat(24));
+  await page.keyboard.press('Enter');
+  await toTheEnd(figure);
+  const result = figure.locator('.figure-stage').getByText('not found');
+  await expect(result).toBeVisible();
+  expect(await result.evaluate((text) => text.scrollWidth - text.clientWidth)).toBe(0);
+});
+
+test('tree/read-path: the read follows the key along the axis, with an empty cache', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  const figure = await open(page);
+  const slider = figure.getByRole('slider', { name: 'Key on the axis' });
+  const tray = figure.locator('.tray');
+  await slider.press('ArrowRight');
+  await expect(tray).toHaveText(/0 blocks read\s*order 045\s*not found/);
+  await slider.press('ArrowLeft');
+  await expect(tray).toHaveText(/1 block read\s*order 044\s*boiled crab 44/);
+  await press(figure.getByRole('button', { name: 'Compare a scan' }), hasTouch);
+  await slider.press('ArrowRight');
+  await slider.press('ArrowLeft');
+  await expect(tray).toHaveText('6 blocks read');
+  await figure.getByRole('button', { name: 'Get a recent key' }).click();
+  await toTheEnd(figure);
+  await slider.hover();
+  await page.mouse.down();
+  await page.mouse.move(0, (await slider.boundingBox())!.y + 20);
+  await expect(tray).toContainText('boiled crab 0');
+  await page.mouse.up();
 });
 
 test('tree/read-path: a press on a key of the merge seeks to it', async ({ page }) => {

@@ -25,20 +25,19 @@ async function open(page: Page, tab = 'Bytes'): Promise<Locator> {
   return figure;
 }
 
-test('selecting a key colors its block, and a missing key colors none', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
+test('selecting a key copies its block into memory, and a missing key copies none', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
   const figure = await open(page, 'Blocks');
-  const read = figure.locator('.blocks [data-concept="durable"]');
+  const read = figure.locator('[data-part="memory"] [data-part="copy"]');
   await press(figure.getByRole('button', { name: 'Get shrimp:tiger' }), hasTouch);
   await toTheEnd(figure);
-  await expect(read).toContainText('tiger');
+  await expect(read).toContainText('tiger 90');
   await expect(figure.locator('[data-part="disk"]')).toContainText('read 81 bytes of');
   await press(figure.getByRole('button', { name: 'Get a missing key' }), hasTouch);
   await toTheEnd(figure);
   await expect(read).toHaveCount(0);
-  await expect(figure.locator('.filter')).toContainText('here? No');
+  await expect(figure.locator('.gate')).toHaveText('filter no');
   await figure.getByRole('combobox', { name: 'Keys' }).selectOption('100000');
   await toTheEnd(figure);
   await expect(read).toHaveCount(1);
@@ -100,15 +99,15 @@ test('the opening view looks up a typed key in the table that it shows', { tag: 
     await press(figure.getByRole('button', { name: 'Get', exact: true }), hasTouch);
     await toTheEnd(figure);
   };
-  const memory = figure.locator('[data-part="memory"]');
+  const card = figure.locator('[data-part="card"]');
   await get('W'.repeat(24));
-  await expect(memory).toContainText('not found');
+  await expect(captionOf(figure)).toContainText('not in this table');
   expect((await figure.boundingBox())?.height).toBe(height);
   await get('ray:sting ');
-  await expect(memory).toContainText('result: 8');
+  await expect(card).toHaveAttribute('title', /^ray:sting.*8/);
   await figure.getByRole('combobox', { name: 'Keys' }).selectOption('10000');
   await get('crab:000001');
-  await expect(memory).toContainText('result: 12');
+  await expect(card).toHaveAttribute('title', /^crab:000001.*12/);
   await figure.getByRole('tab', { name: 'Prefixes' }).click();
   await press(figure.locator('[data-part="key:crab:king"]'), hasTouch);
   await toTheEnd(figure);

@@ -50,6 +50,7 @@ describe('the figure of a table', () => {
       expect(readsIn(played.entries)).toBe(1);
       const entry = STOCK_SHAPE.blocks[state.block ?? -1]?.entries.find((one) => one.key === key);
       expect(state.examined).toEqual(entry?.span);
+      expect(STOCK_SHAPE.blocks[state.block!]!.entries[state.entry!]).toBe(entry);
       expect(state.readBytes).toBe(STOCK_SHAPE.blocks[state.block ?? -1]?.span.size);
     }
   });
@@ -62,7 +63,11 @@ describe('the figure of a table', () => {
       expect(state.answer?.value).toBeUndefined();
       expect(readsIn(played.entries)).toBeLessThanOrEqual(1);
     }
-    expect(lookUp(MISSING_KEY).state).toMatchObject({ answer: { value: undefined }, readBytes: 0 });
+    expect(lookUp(MISSING_KEY).state).toMatchObject({
+      answer: { value: undefined },
+      readBytes: 0,
+      candidates: [],
+    });
   });
 
   test('lookups are independent of each other', () => {
