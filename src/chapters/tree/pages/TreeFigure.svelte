@@ -14,10 +14,10 @@ import { KEY_MAX, largeTree, pageTree } from './scenario.ts';
 import {
   CACHE_PAGES,
   CACHED_SHOWN,
-  copiesBetween,
   LARGE_ROWS,
   readCountOf,
   SAMPLE_LOOKUPS,
+  tripsBetween,
 } from './state.ts';
 import TreeView from './TreeView.svelte';
 
@@ -110,7 +110,7 @@ const memoryNote = $derived.by(() => {
   {#snippet stage()}
     <PageMap
       {player}
-      {copiesBetween}
+      copiesBetween={tripsBetween}
       {client}
       {memory}
       {memoryNote}
@@ -118,7 +118,7 @@ const memoryNote = $derived.by(() => {
         ? 'page'
         : 'pages'} of {sizeText(now.pageBytes)}"
     >
-      {#snippet disk()}<TreeView {now} />{/snippet}
+      {#snippet disk()}<TreeView {now} before={player.leg?.before} />{/snippet}
     </PageMap>
   {/snippet}
   {#snippet controls()}

@@ -1,20 +1,27 @@
 <script lang="ts">
 // The pages of a file, arranged as the tree that their pointers form. The keys lie above the leaves
-// in a separate layer, so that a key slides when it moves to another page.
+// in a separate layer, so that a key can travel to another page.
 
 import PageBox from '../../../kit/draw/sqlite/PageBox.svelte';
 import { cssPercent, grouped } from '../../../kit/ui/format.ts';
-import { type Box, boxesOf, linesOf, offsetIn, sidesWithLeaves } from './layout.ts';
+import {
+  type Box,
+  boxesOf,
+  cardsOf,
+  formerCardsOf,
+  idOf,
+  linesOf,
+  offsetIn,
+  sidesWithLeaves,
+} from './layout.ts';
 import { LEAF_ROWS, type PagesState } from './state.ts';
 
-let { now }: { now: PagesState } = $props();
+let { now, before }: { now: PagesState; before: PagesState | undefined } = $props();
 
 const leafDepth = $derived(now.levels.length - 1);
 const boxes = $derived(boxesOf(now.levels));
 const leaves = $derived(boxes.filter(({ depth }) => depth === leafDepth));
-const cards = $derived(
-  leaves.flatMap((box) => linesOf(box.page, now.levels).map((key, row) => ({ key, row, box }))),
-);
+const cards = $derived([...cardsOf(now), ...(before ? formerCardsOf(before, now) : [])]);
 const sides = $derived(sidesWithLeaves(now.levels));
 /** An insert that writes a single page highlights its key instead. */
 const rewritten = $derived(now.insertion?.written.length === 1 ? [] : now.insertion?.written);
@@ -92,19 +99,22 @@ function centerX(number: number): string {
       {/if}
     </p>
   {/each}
-  {#each cards as { key, row, box } (typeof key === 'number' ? key : `${box.page.number} ${row}`)}
+  {#each cards as card (idOf(card))}
+    {const { key, part, row, depth, left, width } = $derived(card)}
     <div
       class="key"
-      style:--depth={box.depth}
+      inert={part === 'sought'}
+      style:visibility={part.startsWith('former') ? 'hidden' : undefined}
+      style:--depth={depth}
       style:--row={row}
-      style:--left={box.left}
-      style:--width={box.width}
+      style:--left={left}
+      style:--width={width}
       aria-hidden="true"
       data-action={typeof key === 'number' ? JSON.stringify({ do: 'find', key }) : undefined}
       data-moves
     >
       {#if typeof key === 'number'}
-        <b class="entry-card" style:--hue={key * 3} data-part="key-{key}">{grouped(key)}</b>
+        <b class="entry-card" style:--hue={key * 3} data-part={part}>{grouped(key)}</b>
       {:else}<span>{key}</span>{/if}
     </div>
   {/each}
@@ -120,7 +130,7 @@ function centerX(number: number): string {
   container-type: inline-size;
   position: relative;
   height: var(--height);
-  overflow: clip; /* after a resize, the pages slide in from their old positions */
+  overflow-x: clip; /* after a resize, the pages slide in from their old positions */
   overflow-clip-margin: 4px;
 }
 
@@ -147,7 +157,6 @@ function centerX(number: number): string {
 }
 
 .key {
-  --motion-step: 480ms;
   padding-inline: calc(0.5cqw + 3px);
   transform: translate(
     calc(var(--left) * 100cqw),
@@ -162,6 +171,14 @@ function centerX(number: number): string {
   text-align: center;
 }
 
+[inert] > b {
+  width: fit-content;
+  margin-inline: auto;
+  padding-inline: var(--space-2);
+  outline: 2px solid var(--ink);
+}
+
+[inert],
 .key:has(:global([data-focus])) {
   z-index: 1;
 }

@@ -1,6 +1,6 @@
 // Places the pages of a B-tree across the drawing. Positions are fractions of its width.
 
-import type { Excerpt, Level } from './state.ts';
+import type { Excerpt, Level, PagesState } from './state.ts';
 
 export interface Box {
   readonly page: Excerpt;
@@ -55,6 +55,48 @@ export function linesOf(leaf: Excerpt, levels: readonly Level[]): (number | stri
   const after = leaf.count - keys.length - before;
   const line = (key: number, hidden: number) => (hidden > 0 ? `… ${hidden + 1} rows` : key);
   return [line(keys[0]!, before), ...keys.slice(1, -1), line(keys.at(-1)!, after)];
+}
+
+/** A line of a leaf, or the requested key. Its `row` counts lines from the top of a page. */
+interface Card extends Box {
+  readonly key: number | string;
+  readonly part: string;
+  readonly row: number;
+}
+
+/** The requested key rests on the pointer that it follows, then above its leaf, and then on its row. */
+export function cardsOf({ levels, request, visits, isFound, insertion }: PagesState): Card[] {
+  const boxes = boxesOf(levels);
+  const cards = boxes
+    .filter(({ depth }) => depth === levels.length - 1)
+    .flatMap((box) =>
+      linesOf(box.page, levels).map((key, row) => ({ ...box, key, row, part: `key-${key}` })),
+    );
+  const { page, next } = visits.at(-1) ?? {};
+  const box = boxes.find((one) => one.page.number === page);
+  if (!request || !box || insertion) return cards;
+  const offset = next ? offsetIn(box.page, box.page.children.indexOf(next.child) + 0.5) : 0.5;
+  const stop = {
+    ...box,
+    left: box.left + box.width * (offset - 0.5),
+    row: next ? 1 : box.depth > 0 ? -2 : -1,
+  };
+  const found = isFound && cards.find(({ key }) => key === request.key);
+  return [...cards, { ...(found || stop), key: request.key, part: 'sought' }];
+}
+
+export const idOf = ({ part, page, row }: Card): string => `${part} ${page.number} ${row}`;
+
+/** Returns the places that cards have left. After an insert, they lie in the pages as drawn now. */
+export function formerCardsOf(before: PagesState, now: PagesState): Card[] {
+  const ids = cardsOf(now).map(idOf);
+  const boxes = now.insertion ? boxesOf(now.levels) : [];
+  return cardsOf(before)
+    .filter((card) => !ids.includes(idOf(card)))
+    .map((card) => {
+      const box = boxes.find(({ page }) => page.number === card.page.number);
+      return { ...card, ...box, part: `former-${card.part}` };
+    });
 }
 
 /** Returns the position of a branch's key within the page. Pointer i lies at index i + 0.5. */

@@ -1,5 +1,6 @@
 // The actions, events and state of the B-tree figures.
 
+import type { Trip } from '../../../kit/draw/travel.svelte.ts';
 import type { Recorded } from '../../../kit/engine.ts';
 
 export type Table = 'small' | 'full-leaf' | 'full-root' | 'gaps' | 'large';
@@ -151,13 +152,17 @@ export function readCountOf({ visits, insertion }: PagesState): number {
   return visits.filter(({ isRead }) => isRead).length + (insertion?.read.length ?? 0);
 }
 
-/** Returns the names of the pages that have entered the cache, and of their places in the file. */
-export function copiesBetween(
-  before: PagesState,
-  after: PagesState,
-): { part: string; from: string }[] {
+/** The requested key descends, rows move to other leaves, and pages are copied into the cache. */
+export function tripsBetween(before: PagesState, after: PagesState): Trip[] {
+  const { insertion, request } = after;
   const stored = before.levels.flatMap(({ pages }) => pages.map(({ number }) => number));
-  return after.cached
-    .filter((page) => stored.includes(page) && !before.cached.includes(page))
-    .map((page) => ({ part: `cached-${page}`, from: `page-${page}` }));
+  const read = after.cached.filter((one) => stored.includes(one) && !before.cached.includes(one));
+  const keys = insertion ? after.levels.at(-1)!.pages.flatMap((leaf) => leaf.keys) : [];
+  const [part, start] = insertion ? [`key-${request?.key}`, 0.4] : ['sought', 0];
+  const from = before.visits.length > 0 ? 'former-sought' : 'client';
+  return [
+    { part, from, span: [start, 1] },
+    ...keys.map((key) => ({ part: `key-${key}`, from: `former-key-${key}`, span: [0, 0.6] })),
+    ...read.map((page) => ({ part: `cached-${page}`, from: `page-${page}`, span: [0, 0.45] })),
+  ];
 }

@@ -17,6 +17,9 @@ import {
 
 type Press = Passage<Action, PagesState, PagesEvent>;
 
+/** The time in which a key reaches a page, or rows reach their new pages. */
+const TRAVEL_MS = 1800;
+
 export const events: Descriptions<PagesEvent, PagesState> = {
   'pages.open': ({ rowCount, levels }) =>
     `This table has ${grouped(rowCount)} rows, in a tree of ${plural(levels.length, 'level')}.`,
@@ -54,41 +57,59 @@ function visitText({ page, isRead, next }: Visit, { visits, request, levels }: P
   return `${source} It is the only leaf that can hold key ${key}.`;
 }
 
+function boundsText({ low, high }: NonNullable<Visit['next']>): string {
+  if (low && high) return `between ${grouped(low)} and ${grouped(high)}`;
+  return low ? `above ${grouped(low)}` : `at most ${grouped(high ?? 0)}`;
+}
+
 export function narrate(press: Press): StepDrafts {
   const { request, visits, isFound } = press.after;
+  const key = grouped(request?.key ?? 0);
+  const result = press.find('pages.result');
   const inserted = press.find('pages.insert');
   return [
-    press.stepAt('pages.open', 'level-0'),
-    press.stepAt('pages.sample', 'memory'),
-    ...press.all('pages.visit').map((entry) => {
-      const { page, next, isRead } = entry.event;
+    press.stepAt('pages.open', 'level-0', 'Open'),
+    press.stepAt('pages.sample', 'memory', 'Sample'),
+    ...press.all('pages.visit').map((entry, depth) => {
+      const { page, next } = entry.event;
       const parts = next ? [`bound-${next.low}`, `bound-${next.high}`] : [`page-${page}`];
-      const legs = isRead ? [entry] : [];
-      return { ...press.stepAt(entry, [...parts, `cached-${page}`])!, from: entry, legs };
+      const name = depth === 0 ? 'Root' : next ? 'Branch' : 'Leaf';
+      const phrase = next
+        ? `Key ${key} is ${boundsText(next)}`
+        : `Only page ${page} can hold key ${key}`;
+      const step = press.stepAt(entry, [...parts, `cached-${page}`], name)!;
+      return { ...step, phrase, from: entry, legs: [entry], motionMs: TRAVEL_MS };
     }),
-    press.stepAt('pages.result', isFound ? `key-${request?.key}` : `page-${visits.at(-1)?.page}`),
+    result && {
+      ...press.stepAt(result, isFound ? `key-${request?.key}` : `page-${visits.at(-1)?.page}`)!,
+      name: 'Search',
+      ...(isFound && {
+        phrase: 'The search ends in this leaf',
+        legs: [result],
+        motionMs: TRAVEL_MS,
+      }),
+    },
     ...(inserted ? narrateInsertion(press, inserted) : []),
   ];
 }
 
 function narrateInsertion({ before, after }: Press, at: Recorded<Insertion>): StepDraft[] {
-  const { read, written, newLeaves, moved } = at.event;
+  const { written, newLeaves, moved } = at.event;
   const { levels, request } = after;
   const cost = `The insert wrote ${plural(written.length, 'page')} of the tree.`;
-  if (written.length === 1)
-    return [
-      {
-        caption: `The leaf has room, so no other page changes. ${cost}`,
-        at,
-        focus: `key-${request?.key}`,
-      },
-    ];
+  const motion = { name: 'Insert', at, legs: [at], motionMs: TRAVEL_MS };
+  if (written.length === 1) {
+    const caption = `The leaf has room, so no other page changes. ${cost}`;
+    return [{ ...motion, phrase: 'The leaf has room', caption, focus: `key-${request?.key}` }];
+  }
   const focus =
     newLeaves.length > 0
       ? newLeaves.map((page) => `page-${page}`)
       : [request?.key, ...moved].map((key) => `key-${key}`);
   const caption = leavesText(at.event, before.levels.length === 1);
-  const leaves = { caption, at, legs: read.length > 0 ? [at] : [], focus };
+  const phrase =
+    newLeaves.length > 0 ? 'The leaf is full, so it splits' : 'The full leaf’s sibling has room';
+  const leaves = { ...motion, phrase, caption, focus };
   if (levels.length > before.levels.length) {
     const cause =
       levels.length > 2
@@ -99,6 +120,7 @@ function narrateInsertion({ before, after }: Press, at: Recorded<Insertion>): St
       {
         caption: `${cause} The tree has grown at the top, to ${levels.length} levels.`,
         focus: 'level-0',
+        name: 'Parent',
       },
     ];
   }
@@ -112,6 +134,7 @@ function narrateInsertion({ before, after }: Press, at: Recorded<Insertion>): St
     {
       caption: `The parent ${change}. ${moved.length > 0 ? rewritten : cost}`,
       focus: written.map((page) => `page-${page}`),
+      name: 'Parent',
     },
   ];
 }
