@@ -6,8 +6,6 @@ import { groupCommit, loadUnder } from '../../../src/chapters/durability/group-c
 import { crash } from '../../../src/chapters/durability/recovery/commands.ts';
 import { crashAnywhere, TORN } from '../../../src/chapters/durability/recovery/scenario.ts';
 import { order } from '../../../src/chapters/memory/order/scenario.ts';
-import { manifest } from '../../../src/chapters/tree/manifest/scenario.ts';
-import { switchedSuperblockOf, tablesOf } from '../../../src/chapters/tree/manifest/view.ts';
 import { framesOf, stateUnder } from './frames.ts';
 import { eventCaptions } from './sentences.ts';
 
@@ -29,30 +27,6 @@ test('durability/recovery: the power is back before recovery is said to restore 
       2,
     ).store.files.power,
   ).not.toBe('off');
-});
-
-test('tree/manifest: the manifest figure names only files that it draws', {
-  tags: 'extended',
-}, () => {
-  const crashed = framesOf(manifest, (player) => player.act({ do: 'crash', when: 'after' }));
-  expect(tablesOf(stateUnder(crashed, 1))).toContainEqual({
-    number: 9,
-    role: 'new',
-    isSynced: true,
-  });
-  const added = framesOf(
-    manifest,
-    (player) => player.act({ do: 'crash', when: 'after' }),
-    (player) => player.act({ do: 'fill' }),
-  );
-  expect(tablesOf(stateUnder(added, 2))).toContainEqual({
-    number: 12,
-    role: 'new',
-    isSynced: true,
-  });
-  expect(switchedSuperblockOf(stateUnder(added, 3))).toMatchObject({
-    detail: '→ manifest 13',
-  });
 });
 
 test('memory/order: the figure does not use the term “memtable”, which a later chapter defines', () => {

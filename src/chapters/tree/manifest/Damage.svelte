@@ -11,9 +11,9 @@ await prepare(damage);
 import Laptop from '../../../kit/draw/Laptop.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
+import Table from '../../../kit/draw/Table.svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { tableNumber } from '../../../kit/worlds/store/tables.ts';
 import { fileLabel } from './damage-scenario.ts';
 
 const FAULTS = [
@@ -62,13 +62,14 @@ function statusOf(name: string): [concept: string, note?: string] {
     <span class="shape ui-center" data-concept={concept}>
       <b>{fileLabel(name)}</b> <span>{note}</span>
     </span>
-  {:else if tableNumber(name) === undefined}
-    <b class="file ui-center" data-concept={concept}>{fileLabel(name)}</b>
+  {:else if name.endsWith('.sst')}
+    <Table name={fileLabel(name)}><span class="entry-stripes"></span></Table>
+  {:else if name.endsWith('.wal')}
+    <b class="log-tape ui-center">{fileLabel(name)}</b>
   {:else}
-    <span class="file table" data-concept={concept}>
-      <b class="shape" data-concept={concept}>{fileLabel(name)}</b>
-      <span class="entry-stripes"></span>
-    </span>
+    <b class={['ui-center', name.endsWith('.man') ? 'manifest-sheet' : 'shape']}>
+      {fileLabel(name)}
+    </b>
   {/if}
 {/snippet}
 
@@ -144,26 +145,17 @@ function statusOf(name: string): [concept: string, note?: string] {
   white-space: nowrap;
 }
 
-.file {
+.files :global(.table) {
+  --text-label: var(--text-min);
+  --space-1: 1px;
   display: grid;
-  height: 100%;
-  background: var(--wash);
-  border: 1px solid var(--tone);
-  border-radius: var(--radius);
-}
-
-.table {
   grid-template-rows: auto 1fr;
   line-height: 1;
 }
 
-.table b {
-  border: 0;
-}
-
 .entry-stripes {
+  height: 100%;
   min-height: 3px;
-  margin: 1px 1px 0;
 }
 
 button {
@@ -195,6 +187,7 @@ button {
 }
 
 li {
+  display: grid;
   min-height: calc(var(--stage-spare) * 0.45);
 }
 

@@ -28,5 +28,5 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   question="Which files does a power cut leave behind?"
   {children}
 >
-  {#snippet stage(player)}<ManifestStage state={player.state} showsSuperblocks />{/snippet}
+  {#snippet stage(player)}<ManifestStage {player} showsSuperblocks />{/snippet}
 </FigureExercise>

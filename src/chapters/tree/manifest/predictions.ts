@@ -5,22 +5,22 @@ import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
 import { COMPACT, manifest, THREE_TABLES } from './scenario.ts';
-import type { ManifestAction, Survival } from './world.ts';
+import type { ManifestAction, ManifestEvent } from './world.ts';
 
 const resultOf = (actions: readonly ManifestAction[]) =>
   resultOfRun(manifest, [...THREE_TABLES, ...actions]);
 
-/** Returns a compaction that loses power between its edit's append and sync, and a restart. */
-export function cutBeforeSync(survive: Survival): ManifestAction[] {
-  const entries = resultOf([COMPACT]).entries.slice(resultOf([]).entries.length);
-  const appended = entries.findIndex(
-    ({ event }) => event.type === 'file.append' && event.file.endsWith('.man'),
-  );
-  return [COMPACT, { do: 'cut', after: appended + 1 }, { do: 'restart', survive }];
+const compaction = resultOf([COMPACT]).entries.slice(resultOf([]).entries.length);
+
+/** Returns a compaction that loses power just after its last event of a type. */
+export function cutAt(type: ManifestEvent['type']): ManifestAction[] {
+  const after = compaction.findLastIndex(({ event }) => event.type === type) + 1;
+  return [COMPACT, { do: 'cut', after }];
 }
 
-const lost = resultOf(cutBeforeSync('nothing'));
-const kept = resultOf(cutBeforeSync('everything'));
+// The compaction's last append is its edit.
+const lost = resultOf([...cutAt('file.append'), { do: 'restart', survive: 'nothing' }]);
+const kept = resultOf([...cutAt('file.append'), { do: 'restart', survive: 'everything' }]);
 
 function answer(): string {
   if (lost.state.check?.wrong || kept.state.check?.wrong) return 'neither';

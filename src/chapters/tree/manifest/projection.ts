@@ -1,9 +1,9 @@
-// State of the manifest figure, folded from events: the files on disk, the current manifest and the
-// files being created.
+// State of the manifest figure, folded from events: the files on disk, and what the store knows
+// about them.
 
 import type { EngineEvent, Recorded } from '../../../kit/engine.ts';
 import { type FilesState, NO_FILES, projectFiles } from '../../../kit/worlds/projections/files.ts';
-import type { Leftover, ManifestEvent } from './world.ts';
+import type { ManifestEvent } from './world.ts';
 
 export type Phase = 'off' | 'opening' | 'running';
 
@@ -14,17 +14,13 @@ export interface ManifestState {
   readonly version: readonly number[];
   /** The numbers of the tables that are being written or whose edit is pending. */
   readonly pendingTables: readonly number[];
-  /** The number of the store's current manifest, or 0 if there is none yet. */
-  readonly manifest: number;
-  /** The number of the manifest being created, or 0 for none. */
-  readonly pendingManifest: number;
+  /** The inputs of the compaction in progress. */
+  readonly inputs: readonly number[];
   /** The tables pinned by the open scan. */
   readonly pinnedTables: readonly number[];
   readonly fills: number;
   /** The result of the client's check after the store opens, until it writes a table. */
-  readonly check:
-    | { readonly keys: number; readonly wrong: number; readonly leftovers: readonly Leftover[] }
-    | undefined;
+  readonly check: { readonly keys: number; readonly wrong: number } | undefined;
 }
 
 export const NOTHING_YET: ManifestState = {
@@ -32,8 +28,7 @@ export const NOTHING_YET: ManifestState = {
   files: NO_FILES,
   version: [],
   pendingTables: [],
-  manifest: 0,
-  pendingManifest: 0,
+  inputs: [],
   pinnedTables: [],
   fills: 0,
   check: undefined,
@@ -51,15 +46,19 @@ export function projectManifest(
       return { ...state, pinnedTables: event.tables };
     case 'client.scan-end':
       return { ...state, pinnedTables: [] };
-    case 'client.check': {
-      const { type: _, ...check } = event;
-      return { ...state, check };
-    }
-    default: {
-      const files = projectFiles(state.files, entry as Recorded<EngineEvent>);
-      return projectStore({ ...state, files }, event);
-    }
+    case 'client.check':
+      return { ...state, check: event };
+    default:
+      return projectStore({ ...state, files: filesAfter(state.files, { ...entry, event }) }, event);
   }
+}
+
+/** Keeps the deleted files during a power cut, because the restart may bring them back. */
+function filesAfter(state: FilesState, entry: Recorded<EngineEvent>): FilesState {
+  if (entry.event.type === 'power.cut') return { ...state, power: 'off' };
+  const next = projectFiles(state, entry);
+  if (entry.event.type !== 'power.restored') return next;
+  return { ...next, files: next.files.filter(({ named }) => named !== 'deleted') };
 }
 
 function projectStore(state: ManifestState, event: EngineEvent): ManifestState {
@@ -72,12 +71,12 @@ function projectStore(state: ManifestState, event: EngineEvent): ManifestState {
       return { ...clearMemory(state), phase: 'off' };
     case 'store.close':
       return clearMemory(state);
-    case 'manifest.create':
-      return { ...state, pendingManifest: event.manifest };
-    case 'superblock.write':
-      return { ...state, manifest: event.manifest, pendingManifest: 0 };
     case 'manifest.load':
-      return { ...state, manifest: event.manifest, version: event.tables, pendingTables: [] };
+      return { ...state, version: event.tables };
+    case 'compaction.begin':
+      return { ...state, inputs: event.inputs };
+    case 'compaction.end':
+      return { ...state, inputs: [] };
     case 'table.create':
       return { ...state, pendingTables: [...state.pendingTables, event.table], check: undefined };
     case 'manifest.edit': {
@@ -93,11 +92,5 @@ function projectStore(state: ManifestState, event: EngineEvent): ManifestState {
 
 /** Clears the state that the store held only in memory. */
 function clearMemory(state: ManifestState): ManifestState {
-  return {
-    ...state,
-    pinnedTables: [],
-    version: [],
-    pendingTables: [],
-    pendingManifest: 0,
-  };
+  return { ...state, pinnedTables: [], version: [], pendingTables: [], inputs: [] };
 }

@@ -4,31 +4,27 @@ import { oneOf } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
 import { type ManifestState, NOTHING_YET, projectManifest } from './projection.ts';
 import { MANIFEST_EVENTS, narrateManifest } from './story.ts';
-import {
-  type CrashPoint,
-  type ManifestAction,
-  type ManifestEvent,
-  ManifestWorld,
-} from './world.ts';
+import { tablesOf } from './view.ts';
+import { type ManifestAction, type ManifestEvent, ManifestWorld } from './world.ts';
 
 const FILL: ManifestAction = { do: 'fill' };
 export const COMPACT: ManifestAction = { do: 'compact' };
 /** The actions that precede the compaction. */
 export const THREE_TABLES: readonly ManifestAction[] = [{ do: 'open' }, FILL, FILL, FILL];
-const CRASH_POINTS: readonly CrashPoint[] = ['after', 'before'];
-/** As many as the figure has room for. */
+/** As many as the figure has room for, besides the output of a compaction. */
+const TABLES_MAX = 5;
 const FILLS_MAX = 12;
 
 export const manifest = defineScenario<ManifestWorld, ManifestAction, ManifestState, ManifestEvent>(
   {
     id: 'manifest',
+    version: 2,
     setupCount: 1,
-    script: [...THREE_TABLES, COMPACT, { do: 'reopen' }, FILL],
+    script: [...THREE_TABLES, COMPACT],
     actions: {
       open: 'Open the store',
       fill: 'Add table',
       compact: 'Compact',
-      crash: { label: 'Crash a compaction', fields: { when: oneOf(CRASH_POINTS) } },
       scan: 'Begin a scan',
       'end-scan': 'End the scan',
       reopen: 'Close and reopen',
@@ -40,18 +36,19 @@ export const manifest = defineScenario<ManifestWorld, ManifestAction, ManifestSt
     },
     create: (context) => new ManifestWorld(context),
     cutPower: (world) => world.cutPower(),
+    keepsPace: (action) => action.do === 'compact',
     initial: NOTHING_YET,
     project: projectManifest,
     opening:
       'The disk is empty. The store will record which files belong to the database as it creates them.',
     poster: (entries) => entries.findIndex(({ event }) => event.type === 'compaction.begin'),
     prompt:
-      'The manifest lists three tables. Press “Crash a compaction” to cut the power while they are being replaced.',
+      'The manifest lists three tables. Press “Compact” to replace them with one, and cut the power at any moment.',
     narrate: narrateManifest,
     events: MANIFEST_EVENTS,
     buttons: (state) => [
-      ...CRASH_POINTS.map((when) => crashButton(state, when)),
-      restartButton(state),
+      cutButton(state),
+      state.phase === 'off' ? restartButton(state) : compactButton(state),
       fillButton(state),
     ],
   },
@@ -61,21 +58,15 @@ export const manifest = defineScenario<ManifestWorld, ManifestAction, ManifestSt
 export const betweenSteps: typeof manifest = {
   ...manifest,
   id: 'between-two-steps',
-  setupCount: 1,
   script: [...THREE_TABLES, { do: 'reopen' }, COMPACT],
   opening:
     'The store is about to write three tables and compact them. Choose where to cut the power.',
-  // The first step ends with the two events of the directory's sync.
+  // The output is durable after the two events of the directory's sync.
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'table.finish') + 3,
-  narrate: (passage) => narrateManifest(passage, true),
   prompt:
     'Choose a moment of this compaction with Step and Back, cut the power, restart, and compact again.',
   buttons: (state) => [
-    {
-      action: { do: 'cut' },
-      kind: 'fault',
-      unavailable: state.phase === 'off' ? unlessRunning(state) : undefined,
-    },
+    { ...cutButton(state), isSuggested: false },
     restartButton(state),
     { action: COMPACT, unavailable: unlessRunning(state), isSuggested: !!state.check },
   ],
@@ -90,15 +81,21 @@ function restartButton({ phase }: ManifestState): ActionButton<ManifestAction> {
   return { action: { do: 'restart', survive: 'nothing' }, unavailable };
 }
 
-function fillButton(state: ManifestState): ActionButton<ManifestAction> {
-  const isFull = state.fills >= FILLS_MAX;
-  return {
-    action: FILL,
-    unavailable: isFull ? 'The figure has no room for more.' : unlessRunning(state),
-  };
+/** The suggested presses are a compaction, a power cut, a restart, and then a new table. */
+function cutButton(state: ManifestState): ActionButton<ManifestAction> {
+  const unavailable = state.phase === 'off' ? unlessRunning(state) : undefined;
+  const isSuggested = state.version.length < 2 && !state.check;
+  return { action: { do: 'cut' }, kind: 'fault', unavailable, isSuggested };
 }
 
-function crashButton(state: ManifestState, when: CrashPoint): ActionButton<ManifestAction> {
-  const unavailable = state.version.length < 2 ? 'A compaction needs two tables.' : undefined;
-  return { action: { do: 'crash', when }, kind: 'fault', unavailable };
+function compactButton({ version }: ManifestState): ActionButton<ManifestAction> {
+  const unavailable = version.length < 2 ? 'A compaction needs two tables.' : undefined;
+  return { action: COMPACT, unavailable, isSuggested: true };
+}
+
+function fillButton(state: ManifestState): ActionButton<ManifestAction> {
+  const kept = tablesOf(state).filter(({ role }) => role === 'live' || role === 'pinned');
+  const isFull = kept.length >= TABLES_MAX || state.fills >= FILLS_MAX;
+  const unavailable = isFull ? 'The figure has no room for more.' : unlessRunning(state);
+  return { action: FILL, unavailable, isSuggested: true };
 }

@@ -5,13 +5,34 @@
 // The roles of the tables are those that the store knows, so a power cut makes all of them unknown
 // until the store has read its manifest again.
 
-import type { Cell } from '../../../kit/draw/cell.ts';
-import { crc32, FileHeader, readEdits, type VersionEdit } from '../../../kit/engine.ts';
+import { crc32, FaultyFiles, FileHeader, readEdits } from '../../../kit/engine.ts';
+import { plural } from '../../../kit/ui/format.ts';
 import { bytesOf, type FileState } from '../../../kit/worlds/projections/files.ts';
+import { readRows } from '../../../kit/worlds/store/tables.ts';
 import type { ManifestState } from './projection.ts';
-import { numberOf } from './world.ts';
 
-export type TableRole = 'live' | 'new' | 'pinned' | 'garbage' | 'deleted' | 'unknown';
+const KEPT = ['live', 'new', 'pinned'] as const;
+export type Role = (typeof KEPT)[number] | 'garbage' | 'deleted' | 'unknown';
+
+/** Something that the store has written. It is drawn on the disk only if it is synced. */
+export interface Item {
+  /** Its `data-part` name, which is the same before and after the sync. */
+  readonly part: string;
+  /** Its name in a sentence. */
+  readonly name: string;
+  readonly isSynced: boolean;
+}
+
+export interface TableFile extends Item {
+  readonly number: number;
+  readonly role: Role;
+  readonly keys: readonly string[];
+}
+
+export interface Edit extends Item {
+  readonly added: readonly number[];
+  readonly removed: readonly number[];
+}
 
 /** Returns the files whose names match, including those whose deletion is not durable yet. */
 function filesNamed({ files }: ManifestState, pattern: RegExp): FileState[] {
@@ -20,93 +41,44 @@ function filesNamed({ files }: ManifestState, pattern: RegExp): FileState[] {
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-const exists = ({ named }: FileState): boolean => named !== 'deleted';
+/** Returns the number in a file name: 4 for `000004.sst`. */
+const numberOf = (name: string): number => Number(/\d+/.exec(name)?.[0]);
 
-const isDurable = ({ named, durableBytes }: FileState, end: number): boolean =>
-  named === 'durable' && end <= durableBytes;
+/** A new file is synced once its directory is, which the store does after it has synced the bytes. */
+function itemOf({ name, named }: FileState, kind: string): Item & { number: number } {
+  const number = numberOf(name);
+  const isSynced = named !== 'volatile';
+  return { number, part: `${kind}-${number}`, name: `${kind} ${number}`, isSynced };
+}
 
-export function tablesOf(
-  state: ManifestState,
-): { number: number; role: TableRole; isSynced: boolean }[] {
-  const { phase, version, pendingTables, pinnedTables } = state;
-  function roleOf(file: FileState, number: number): TableRole {
-    if (!exists(file)) return 'deleted';
-    if (version.includes(number)) return 'live';
-    if (phase !== 'running' && version.length === 0) return 'unknown';
-    if (pendingTables.includes(number)) return 'new';
-    return pinnedTables.includes(number) ? 'pinned' : 'garbage';
-  }
+/** @param role the reason that the store keeps the file, if it has one */
+function roleOf({ phase }: ManifestState, file: FileState, role: Role | undefined): Role {
+  if (file.named === 'deleted') return 'deleted';
+  return role ?? (phase === 'running' ? 'garbage' : 'unknown');
+}
 
+export function tablesOf(state: ManifestState): TableFile[] {
+  const roles = { live: state.version, new: state.pendingTables, pinned: state.pinnedTables };
   return filesNamed(state, /\.sst$/).map((file) => {
-    const number = numberOf(file.name);
-    return {
-      number,
-      role: roleOf(file, number),
-      isSynced: file.size > 0 && isDurable(file, file.size),
-    };
+    const item = itemOf(file, 'table');
+    const role = KEPT.find((one) => roles[one].includes(item.number));
+    return { ...item, role: roleOf(state, file, role), keys: keysIn(file) };
   });
 }
 
-/** Returns the edits of the manifest that is in use, or would be if the store were opened now. */
-export function editsOf(state: ManifestState): Cell[] {
-  const file = filesNamed(state, /\.man$/).find(
-    (one) => exists(one) && numberOf(one.name) === state.manifest,
-  );
-  if (!file) return [];
-  return readEdits(file.name, bytesOf(file)).map(({ edit, offset, size }, index) => ({
-    key: `edit-${index}`,
-    label: editText(edit, index),
-    concept: isDurable(file, offset + size) ? 'durable' : 'volatile',
-  }));
+/** The tables are so small that the store writes each with one append. */
+function keysIn(file: FileState): string[] {
+  if (file.size === 0) return [];
+  const files = new FaultyFiles();
+  files.create(file.name).append(bytesOf(file));
+  return readRows(files, numberOf(file.name)).map(({ key }) => key);
 }
 
-/** The number of recent edits that fit on two lines of a phone. */
-const EDITS_SHOWN = 4;
-
-/** Returns the edits to draw, with an ellipsis in place of those that don't fit. */
-export function recentEditsOf(state: ManifestState): Cell[] {
-  const edits = editsOf(state).filter(({ label }) => label !== 'start empty');
-  if (edits.length <= EDITS_SHOWN) return edits;
-  return [{ key: 'earlier', label: '…', concept: 'durable' }, ...edits.slice(1 - EDITS_SHOWN)];
-}
-
-/** Summarizes an edit: `add 9, remove 4 6 8`. A manifest's first edit lists the entire version. */
-function editText({ added, removed, logNumber }: VersionEdit, index: number): string {
-  const numbers = numbersText(added.map(({ number }) => number));
-  if (index === 0) return added.length > 0 ? `start with ${numbers}` : 'start empty';
-  const parts = [
-    added.length > 0 && `add ${numbers}`,
-    removed.length > 0 && `remove ${numbersText(removed)}`,
-  ];
-  return parts.filter(Boolean).join(', ') || `keep logs from ${logNumber}`;
-}
-
-function numbersText(numbers: readonly number[]): string {
-  return numbers.length > 4
-    ? `${numbers.length} tables`
-    : numbers.toSorted((a, b) => a - b).join(' ');
-}
-
-/** Returns a cell for each superblock, with the manifest that it references. */
-export function superblocksOf(state: ManifestState): Cell[] {
-  return filesNamed(state, /^superblock/)
-    .filter(exists)
-    .map((file) => {
-      const manifest = referenceIn(bytesOf(file));
-      const isOld = manifest !== undefined && manifest < state.manifest;
-      return {
-        key: file.name,
-        label: `${isOld ? 'old ' : ''}superblock ${numberOf(file.name)}`,
-        detail: manifest === undefined ? 'invalid' : `→ manifest ${manifest}`,
-        concept: isDurable(file, file.size) ? 'durable' : 'volatile',
-      };
-    });
-}
-
-/** Returns the current superblock, once the store has replaced its first manifest. */
-export function switchedSuperblockOf(state: ManifestState): Cell | undefined {
-  if (state.manifest <= 1) return undefined;
-  return superblocksOf(state).find(({ detail }) => detail === `→ manifest ${state.manifest}`);
+export function superblocksOf(state: ManifestState): (Item & { manifest: number | undefined })[] {
+  return filesNamed(state, /^superblock/).map((file) => {
+    // A superblock is replaced by a file of the same name.
+    return { ...itemOf(file, 'superblock'), part: file.id, manifest: referenceIn(bytesOf(file)) };
+  });
 }
 
 function referenceIn(bytes: Uint8Array): number | undefined {
@@ -116,16 +88,57 @@ function referenceIn(bytes: Uint8Array): number | undefined {
   return isValid ? FileHeader.read(view, 0).linkA : undefined;
 }
 
-/** Returns a cell for each manifest file, with its role. */
-export function manifestsOf(state: ManifestState): Cell[] {
+/** The live manifest is the newest one that a synced superblock references. */
+export function manifestsOf(state: ManifestState): (Omit<TableFile, 'keys'> & { edits: Edit[] })[] {
+  const synced = superblocksOf(state).filter(({ isSynced }) => isSynced);
+  const live = Math.max(...synced.map(({ manifest = 0 }) => manifest));
   return filesNamed(state, /\.man$/).map((file) => {
-    const number = numberOf(file.name);
-    const cell = { key: `manifest-${number}`, label: `manifest ${number}` };
-    const concept = isDurable(file, file.size) ? 'durable' : 'volatile';
-    if (number === state.manifest) return { ...cell, concept, detail: 'current' };
-    if (number === state.pendingManifest) return { ...cell, concept, detail: 'not current' };
-    if (!exists(file)) return { ...cell, concept: 'lost', detail: 'deleted' };
-    if (state.phase !== 'running') return { ...cell, concept, detail: 'unknown' };
-    return { ...cell, concept: 'lost', detail: 'garbage' };
+    const item = itemOf(file, 'manifest');
+    const isNew = state.pendingTables.some((table) => table < item.number);
+    const role = item.number === live ? 'live' : isNew ? 'new' : undefined;
+    return { ...item, role: roleOf(state, file, role), edits: editsIn(file) };
   });
+}
+
+/** Omits the edits that change no table, such as the first one of an empty database. */
+function editsIn(file: FileState): Edit[] {
+  return readEdits(file.name, bytesOf(file))
+    .map(({ edit, offset, size }) => ({
+      part: `edit-${numberOf(file.name)}-${offset}`,
+      name: 'the edit',
+      isSynced: offset + size <= file.durableBytes,
+      added: edit.added.map(({ number }) => number),
+      removed: edit.removed,
+    }))
+    .filter(({ added }) => added.length > 0);
+}
+
+/** Returns the edits of the live manifest. */
+export function editsOf(state: ManifestState): Edit[] {
+  return manifestsOf(state).find(({ role }) => role === 'live')?.edits ?? [];
+}
+
+/** Returns the table list that results from applying the edits in order. */
+export function listAfter(edits: readonly Edit[]): number[] {
+  return edits.reduce<number[]>(
+    (list, { added, removed }) => [...list.filter((one) => !removed.includes(one)), ...added],
+    [],
+  );
+}
+
+/** Returns the files and edits, and the deletions that wait for a sync of the directory. */
+export function itemsOf(state: ManifestState): (Item | TableFile | Edit)[] {
+  const [tables, manifests] = [tablesOf(state), manifestsOf(state)];
+  const count = [...tables, ...manifests].filter(({ role }) => role === 'deleted').length;
+  const deletion = { part: 'deletion', name: `the deletion of ${plural(count, 'file')}` };
+  return [
+    ...(count > 0 ? [{ ...deletion, isSynced: false }] : []),
+    ...manifests.flatMap((manifest) => [manifest, ...manifest.edits]),
+    ...superblocksOf(state),
+    ...tables,
+  ];
+}
+
+export function unsyncedOf(state: ManifestState): (Item | TableFile | Edit)[] {
+  return itemsOf(state).filter(({ isSynced }) => !isSynced);
 }

@@ -1,13 +1,16 @@
 // The cues of the manifest chapter.
 
-import { cutBeforeSync } from '../../../../src/chapters/tree/manifest/predictions.ts';
+import { cutAt } from '../../../../src/chapters/tree/manifest/predictions.ts';
 import { COMPACT, THREE_TABLES } from '../../../../src/chapters/tree/manifest/scenario.ts';
+
+const LOST = { do: 'restart', survive: 'nothing' };
 
 export default () =>
   [
-    [{ do: 'crash', when: 'before' }],
-    [{ do: 'crash', when: 'after' }, { do: 'fill' }],
+    [...cutAt('directory.durable'), LOST, COMPACT],
+    [...cutAt('manifest.edit'), LOST, { do: 'fill' }],
+    [{ do: 'fill' }, { do: 'cut', after: 8 }, LOST, COMPACT],
     [{ do: 'scan' }, COMPACT, { do: 'end-scan' }],
-    cutBeforeSync('nothing'),
-    cutBeforeSync('everything'),
+    [...cutAt('file.append'), LOST],
+    [...cutAt('file.append'), { do: 'restart', survive: 'everything' }],
   ].map((actions) => [...THREE_TABLES, ...actions]);

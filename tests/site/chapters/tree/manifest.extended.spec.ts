@@ -24,42 +24,42 @@ async function open(page: Page, id = 'manifest'): Promise<Locator> {
   return startFigure(page, id);
 }
 
-test('after a power cut, only the listed table is in the database', { tag: '@phone' }, async ({
+test('a power cut after a compaction leaves its inputs as garbage', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
-  await page.goto(PAGE);
-  const figure = await startFigure(page, 'manifest');
-  await press(button(figure, 'Crash a compaction'), hasTouch);
-  await seek(figure);
-  await expect(figure.locator('li[data-role="live"]')).toHaveText([/Table 9/]);
-  await expect(figure.locator('li[data-role="garbage"]')).toHaveCount(3);
-  await press(figure.getByRole('radio', { name: 'before the edit' }), hasTouch);
-  await seek(figure);
-  await expect(figure.locator('li[data-role="garbage"]')).toHaveText([/Table 9/]);
-  await expect(figure.locator('li[data-role="live"]')).toHaveCount(3);
+  const figure = await open(page);
+  for (const action of ['Compact', 'Cut the power', 'Restart']) {
+    await press(button(figure, action), hasTouch);
+    await seek(figure);
+  }
+  await expect(figure.locator('.tables [data-role="live"]')).toHaveText([/Table 9/]);
+  await expect(figure.locator('.tables [data-role="garbage"]')).toHaveCount(3);
 });
 
-test('choosing when to crash keeps the tables that the reader added', async ({ page }) => {
-  const figure = await open(page);
-  const live = figure.locator('li[data-role="live"]');
-  await button(figure, 'Add table').click();
+test('an edit waits outside the disk, where a power cut loses it', async ({ page }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'manifest');
+  await button(figure, 'Compact').click();
+  // The edit is unsynced only briefly, so the page itself watches for it.
+  await figure.evaluate(async (root) => {
+    while (!root.querySelector('[data-part="unsynced"] [data-part^="edit"]'))
+      await new Promise(requestAnimationFrame);
+    root.querySelector<HTMLElement>('[data-label="Cut the power"]')?.click();
+  });
+  await expect(figure.locator('[data-part="unsynced"]')).toContainText('add 9');
+  await expect(figure.locator('[data-medium="disk"] [data-concept="volatile"]')).toHaveCount(0);
+  await expect(figure.locator('.forecast')).toContainText('tables 4, 6 and 8');
+  await button(figure, 'Restart').click();
   await seek(figure);
-  await expect(live).toHaveCount(4);
-  await figure.getByRole('radio', { name: 'before the edit' }).click();
-  await seek(figure);
-  await expect(live).toHaveCount(4);
-  await button(figure, 'Crash a compaction').click();
-  await seek(figure);
-  await figure.getByRole('radio', { name: 'after the edit' }).click();
-  await seek(figure);
-  await expect(live).toHaveCount(1);
-  await expect(figure.locator('li[data-role="garbage"]')).toHaveCount(4);
+  await expect(figure.locator('.tables [data-role="garbage"]')).toHaveText([/Table 9/]);
+  await expect(figure.locator('.tables [data-role="live"]')).toHaveCount(3);
 });
 
 test('a shared cut is the same in a fresh browser', async ({ page, browser }) => {
   const figure = await open(page);
-  await button(figure, 'Crash a compaction').click();
+  await button(figure, 'Compact').click();
+  await button(figure, 'Cut the power').click();
   await seek(figure);
   const caption = await figure.locator('.figure-caption').textContent();
   await figure.getByRole('button', { name: /share/i }).click();
@@ -106,12 +106,12 @@ test('the exercise can be solved with Step and Back', { tag: '@phone' }, async (
       await seek(figure);
     }
   };
-  await cutAfter('Step forward', 2);
+  await cutAfter('Step forward', 3);
   await expect(verdict).toContainText('Missing: a table that was removed from the table list');
-  await expect(figure.getByLabel('Manifest files')).toContainText(/manifest 10\s*garbage/);
+  await expect(figure.getByLabel('Manifest files')).toContainText(/Manifest 10\s*garbage/);
   await press(button(figure, 'Compact'), hasTouch);
   await seek(figure);
-  await cutAfter('Step back', 3);
+  await cutAfter('Step back', 4);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(exercise.locator('.solved')).toBeVisible();
 });

@@ -6,40 +6,23 @@ import { betweenSteps, manifest } from '../../../../src/chapters/tree/manifest/s
 import {
   editsOf,
   manifestsOf,
-  recentEditsOf,
   superblocksOf,
   tablesOf,
 } from '../../../../src/chapters/tree/manifest/view.ts';
 import type { ManifestAction } from '../../../../src/chapters/tree/manifest/world.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { checkCuts, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
+import { checkCuts } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 const stateAfter = (actions: readonly ManifestAction[]) => resultOfRun(manifest, actions).state;
 
 describe('the figure of the manifest', () => {
-  test('a power cut inside a crash leaves the power off, and loses nothing', {
-    tags: 'extended',
-  }, () => {
-    const crash: ManifestAction[] = [
-      ...manifest.script.slice(0, 4),
-      { do: 'crash', when: 'after' },
-    ];
-    for (let after = 1; after <= 28; after++) {
-      const actions: ManifestAction[] = [...crash, { do: 'cut', after }];
-      checkSteps(manifest, run(manifest, { ...scriptOf(manifest), actions }));
-      expect(stateAfter(actions).phase, `cut after ${after}`).toBe('off');
-      const { check } = stateAfter([...actions, { do: 'restart', survive: 'nothing' }]);
-      expect(check, `cut after ${after}`).toMatchObject({ keys: 8, wrong: 0 });
-    }
-  });
-
   test('rewinds after a power cut at any event of a compaction', { tags: 'extended' }, () =>
     checkCuts({ ...manifest, script: [{ do: 'open' }, { do: 'fill' }, { do: 'compact' }] }),
   );
 
-  test('any power cut keeps acknowledged writes in the best and worst case, and leftover files are named', {
+  test('any power cut keeps acknowledged writes in the best and worst case', {
     tags: 'extended',
   }, () => {
     const whole = run(manifest, scriptOf(manifest));
@@ -52,23 +35,15 @@ describe('the figure of the manifest', () => {
         const { state, error } = resultOfRun(manifest, actions);
         expect(error, `cut at ${cursor}`).toBeUndefined();
         expect(state.check?.wrong, `cut at ${cursor}, ${survive} survived`).toBe(0);
-        const garbage = [
-          ...manifestsOf(state).filter(({ detail }) => detail === 'garbage'),
-          ...tablesOf(state).filter(({ role }) => role === 'garbage'),
-        ];
-        const leftovers = state.check?.leftovers.filter(({ file }) => !file.endsWith('.wal'));
-        expect(garbage, `cut at ${cursor}`).toHaveLength(leftovers?.length ?? 0);
       }
     }
   });
 
   test('the edits are decoded from the bytes of the manifest', () => {
-    expect(editsOf(stateAfter(manifest.script.slice(0, 5)))).toMatchObject(
-      ['start empty', 'add 4', 'add 6', 'add 8', 'add 9, remove 4 6 8'].map((label) => ({
-        label,
-        concept: 'durable',
-      })),
-    );
+    expect(editsOf(stateAfter(manifest.script))).toMatchObject([
+      ...[4, 6, 8].map((table) => ({ added: [table], removed: [], isSynced: true })),
+      { added: [9], removed: [8, 6, 4], isSynced: true },
+    ]);
   });
 
   test('superblocks alternate each time the store is reopened', () => {
@@ -78,10 +53,10 @@ describe('the figure of the manifest', () => {
         { do: 'open' },
         ...Array.from({ length: count }, () => round).flat(),
       ]);
-      return superblocksOf(state).find(({ detail }) => detail === `→ manifest ${state.manifest}`)
-        ?.key;
+      const live = manifestsOf(state).find(({ role }) => role === 'live');
+      return superblocksOf(state).find((one) => one.manifest === live?.number)?.name;
     });
-    expect(slots).toEqual(['superblock-0', 'superblock-1', 'superblock-0']);
+    expect(slots).toEqual(['superblock 0', 'superblock 1', 'superblock 0']);
   });
 
   test('every event has a description', () => {
@@ -89,7 +64,10 @@ describe('the figure of the manifest', () => {
       ...manifest.script,
       { do: 'scan' },
       { do: 'end-scan' },
-      { do: 'crash', when: 'after' },
+      { do: 'reopen' },
+      { do: 'fill' },
+      { do: 'cut' },
+      { do: 'restart', survive: 'nothing' },
     ]);
     eventCaptions(damage);
   });
@@ -104,10 +82,9 @@ describe('the figure of the manifest', () => {
       tablesOf(stateAfter(actions)).filter(({ role }) => role === 'pinned').length;
     expect(needs(before)).toBe(3);
     expect(needs([...before, { do: 'end-scan' }])).toBe(0);
-    expect(stateAfter([...before, { do: 'end-scan' }, { do: 'reopen' }]).check).toMatchObject({
-      wrong: 0,
-      leftovers: [],
-    });
+    const reopened = stateAfter([...before, { do: 'end-scan' }, { do: 'reopen' }]);
+    expect(reopened.check?.wrong).toBe(0);
+    expect(tablesOf(reopened)).toMatchObject([{ number: 9, role: 'live' }]);
   });
 
   test('links accept only known actions', () => {
@@ -211,13 +188,4 @@ test('the damage figure shows the client’s write during a checkpoint, and not 
   const actions: DamageAction[] = [{ do: 'begin' }, { do: 'checkpoint' }];
   expect(resultOfRun(damage, actions).state.written).toBe(12);
   expect(resultOfRun(damage, [...actions, { do: 'verify' }]).state.written).toBeUndefined();
-});
-
-test('an ellipsis stands for the edits that the drawing has no room for', () => {
-  const labelsAfter = (fills: number) =>
-    recentEditsOf(stateAfter([{ do: 'open' }, ...Array(fills).fill({ do: 'fill' })])).map(
-      ({ label }) => label,
-    );
-  expect(labelsAfter(4)).toEqual(['add 4', 'add 6', 'add 8', 'add 10']);
-  expect(labelsAfter(5)).toEqual(['…', 'add 8', 'add 10', 'add 12']);
 });
