@@ -126,7 +126,7 @@ li > :global(.client) {
   transform: translateX(calc(var(--at, 0) * (100% + var(--space-1))));
 
   & > :global(.entry) {
-    max-width: 80%;
+    max-width: 88%;
   }
 }
 
