@@ -78,8 +78,14 @@ test('a table that moves down a level takes its entries from its old row', () =>
 test('every page that SQLite copies travels', () => {
   for (const synchronous of ['EXTRA', 'OFF'] as const) {
     const transfer = [set(synchronous), TRANSFER];
-    expect(tripsOf(wal, [...transfer, CHECKPOINT], copiesBetween)).toHaveLength(4);
-    expect(tripsOf(journal, transfer, copiesBetween)).toHaveLength(5);
+    for (const [trips, count] of [
+      [tripsOf(wal, [...transfer, CHECKPOINT], copiesBetween), 4],
+      [tripsOf(journal, transfer, copiesBetween), 5],
+    ] as const) {
+      const synced = trips.filter(({ from }) => from === 'unsynced');
+      expect(trips.length - synced.length).toBe(count);
+      expect(synced.length >= count).toBe(synchronous === 'EXTRA');
+    }
   }
   const recovery = tripsOf(journal, [TRANSFER, ...crash('all', 21)], copiesBetween);
   expect(recovery).toContainEqual({ part: 'database-2', from: 'log-0' });
