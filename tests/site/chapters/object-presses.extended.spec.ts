@@ -18,7 +18,6 @@ import { mentioning } from '../../support/captions.ts';
 /** The page of each figure that has referrals. */
 const PAGES: Record<string, string> = {
   'hash-table': 'memory/key-value-store',
-  'compare-keys': 'memory/typescript',
   manifest: 'tree/manifest',
   'table-lookup': 'tree/table',
   'read-path': 'tree/read-path',
@@ -53,6 +52,7 @@ const PAGES: Record<string, string> = {
 /** A page, an object of its opening figure, and the action that a press on the object performs. */
 const ACTIONS: readonly (readonly [string, string, object])[] = [
   ['memory/key-value-store', '.entry:has-text("eve")', { do: 'get', key: 'eve' }],
+  ['memory/typescript', '[data-part="byte-1"]', { do: 'compare', pair: 'crab:crow' }],
   ['memory/order', '[data-part="key-kim"]', { do: 'get', key: 'kim' }],
   ['durability/files-sync-crash', '[data-part="program"]', { do: 'append' }],
   ['durability/files-sync-crash', '[data-part~="box-C"]', { do: 'sync' }],

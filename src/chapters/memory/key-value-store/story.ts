@@ -64,7 +64,6 @@ export function narrate(passage: HashPassage): StepDrafts {
         caption: `The table would have more entries than buckets, so it grows from ${grow.event.from} buckets to ${grow.event.to}.`,
         at: grow,
         legs: [grow],
-        motionMs: 1600,
         focus: 'buckets',
       },
     moved && {

@@ -29,7 +29,7 @@ const { hash, sorted, costs, range, at, large } = $derived(state);
   )}
   <span
     class="name"
-    data-part="key-{key} {wasCurrent ? `${side}-previous` : ''}"
+    data-part={wasCurrent ? `${side}-previous` : `key-${key}`}
     data-action={JSON.stringify({ do: 'get', key })}
     data-wanted={isWanted ? '' : undefined}
     data-checked={isChecked ? '' : undefined}

@@ -27,7 +27,7 @@ export function narrate(passage: OrderPassage): StepDrafts {
     {
       name: 'Hash table',
       caption: sentence`The hash of ${name(action.key)} selects one bucket, in which the table checks ${entries(inHash)}.`,
-      at: passage.find('client.answer'),
+      until: passage.find('client.answer'),
       focus: 'hash',
       code: 'hash get',
     },

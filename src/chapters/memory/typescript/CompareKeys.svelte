@@ -20,8 +20,10 @@ const cellsOf = (key: string, current: number | undefined) =>
 </script>
 
 <Figure scenario={comparingKeys} question="How does the same code look in your language?">
-  {#snippet stage({ state })}
-    <div class="keys ui-center">
+  {#snippet stage(player)}
+    {const { state } = $derived(player)}
+    <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions (a button does the same) -->
+    <div class="keys ui-center" onclick={() => player.act({ do: 'compare', pair: state.pair })}>
       {#each keysOf(state.pair) as key, index (index)}
         <b class="ui-mono">{'ab'[index]} =</b>
         <Cells label={key} cells={cellsOf(key, state.at)} />
@@ -55,6 +57,7 @@ const cellsOf = (key: string, current: number | undefined) =>
 .keys :global(li) {
   width: 2.75rem;
   height: 2.25rem;
+  cursor: pointer;
 }
 
 .keys :global(li b) {

@@ -16,12 +16,12 @@ export interface CompareAction {
 }
 
 type CompareEvent =
-  | { readonly type: 'compare.call'; readonly pair: string }
+  | { readonly type: 'compare.call'; readonly pair: CompareAction['pair'] }
   | { readonly type: 'compare.bytes'; readonly at: number }
   | { readonly type: 'compare.return'; readonly result: number };
 
 interface CompareState {
-  readonly pair: string;
+  readonly pair: CompareAction['pair'];
   /** The index of the last pair of bytes that was compared. */
   readonly at?: number;
   readonly result?: number;
