@@ -43,7 +43,7 @@ const superblocks = $derived(view.superblocksOf(now).filter(({ isSynced }) => is
 const hasSwitched = $derived(showsSuperblocks || manifests.some(({ number }) => number > 1));
 /** The data that a restart has not found stays in the strip while it fades. */
 const lost = $derived(before?.files.power === 'off' ? lostBetween(before, now) : []);
-const waiting = $derived([...view.unsyncedOf(now), ...lost]);
+const waiting = $derived(view.unsyncedOf(now).concat(lost));
 const concept = $derived(lost.length > 0 ? 'lost' : 'volatile');
 
 const numbersText = (numbers: readonly number[]): string =>
