@@ -8,6 +8,7 @@ import { type Hooked, startFigure } from '../../support/browser/figure.ts';
 const FIGURES: Record<string, readonly string[]> = {
   'durability/files-sync-crash': ['disk'],
   'durability/log-bytes': ['log-bytes'],
+  'durability/group-commit': ['group-commit'],
   'durability/recovery': ['crash-anywhere', 'recovery-steps', 'flush-crash'],
   'tree/memtable': ['memtable'],
   'tree/manifest': ['manifest'],
