@@ -7,10 +7,13 @@ import { type Hooked, startFigure } from '../../support/browser/figure.ts';
 /** The figures that draw a disk, by page. */
 const FIGURES: Record<string, readonly string[]> = {
   'durability/files-sync-crash': ['disk'],
+  'durability/acknowledged-writes': ['promise'],
   'durability/log-bytes': ['log-bytes'],
   'durability/group-commit': ['group-commit'],
   'durability/recovery': ['crash-anywhere', 'recovery-steps', 'flush-crash'],
   'tree/memtable': ['memtable'],
+  'tree/page-recovery': ['overwrite', 'rollback-journal', 'page-log'],
+  'sql/rows': ['rows'],
   'tree/manifest': ['manifest'],
 };
 

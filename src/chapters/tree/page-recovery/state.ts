@@ -231,6 +231,7 @@ export function copiesBetween(
     now[place].flatMap((version, index) => {
       const isSynced =
         place !== 'cache' &&
+        before.phase !== 'off' &&
         slotsOf(before.files, place)[index]?.status === 'volatile' &&
         slotsOf(after.files, place)[index]?.status === 'durable';
       if (isSynced) return { part: `${place}-${index}`, from: 'unsynced' };

@@ -171,8 +171,12 @@ function auditText({ audit, response }: BankState): string {
 function phraseOf(event: BankEvent): string | undefined {
   if (event.type === 'bank.audit') return 'SQLite completes the recovery';
   if (event.type === 'bank.end') return 'SQLite writes the remaining pages';
-  const isSync = event.type === 'bank.call' && event.op === 'sync' && event.file === 'database';
-  return isSync ? 'SQLite writes and syncs the database file' : undefined;
+  if (!isSync(event) || event.file !== 'database') return undefined;
+  return 'SQLite writes and syncs the database file';
+}
+
+function isSync(event: BankEvent): event is BankEvent & { type: 'bank.call'; op: 'sync' } {
+  return event.type === 'bank.call' && event.op === 'sync';
 }
 
 export function narrate(press: Passage<Action, BankState, BankEvent>): StepDrafts {
@@ -196,7 +200,7 @@ export function narrate(press: Passage<Action, BankState, BankEvent>): StepDraft
     if (!isDetail) playedTo = reached;
     return {
       caption: press.describe(at),
-      phrase: own.some((copy) => copy !== at) ? phraseOf(event) : undefined,
+      phrase: own.some((copy) => copy !== at && !isSync(copy.event)) ? phraseOf(event) : undefined,
       at,
       // The sentence of a write describes the files after it, so its pages travel together.
       legs: event.type === 'bank.call' && own.includes(at) ? [at] : own,
