@@ -226,7 +226,7 @@ button {
 
 @container figure (width < 36rem) {
   .ui-stack {
-    --row: 1.875rem;
+    --row: 1.825rem;
     --text-label: var(--text-min);
   }
 

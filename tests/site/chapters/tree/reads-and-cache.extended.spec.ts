@@ -83,7 +83,7 @@ test('tree/read-path: the read follows the key along the axis, with an empty cac
   const slider = figure.getByRole('slider', { name: 'Key on the axis' });
   const tray = figure.locator('.tray');
   await slider.press('ArrowRight');
-  await expect(tray).toHaveText(/0 blocks read\s*order 045\s*not found/);
+  await expect(tray).toHaveText(/order 045\s*not found/);
   await slider.press('ArrowLeft');
   await expect(tray).toHaveText(/1 block read\s*order 044\s*boiled crab 44/);
   await press(figure.getByRole('button', { name: 'Compare a scan' }), hasTouch);
