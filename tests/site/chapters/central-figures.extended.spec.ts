@@ -52,7 +52,7 @@ test('durability/log-bytes: the power can fail before the sync', { tag: '@phone'
       play: [{ do: 'tear', ...typed }, { do: 'mend' }, { do: 'append', ...typed }],
     }),
   );
-  const key = figure.locator('[data-part="record-6"] .data').first();
+  const key = figure.locator('[data-part="record-6"] .entry > b').first();
   await expect(key).toHaveText(typed.key);
   await expect(key).toBeInViewport({ ratio: 1 });
 });

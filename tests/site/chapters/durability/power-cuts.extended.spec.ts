@@ -99,14 +99,14 @@ test('durability/acknowledged-writes: one power cut loses an acknowledged order 
   const orders = promises.getByRole('list', { name: 'Orders' }).getByRole('listitem');
   await pressAll(page, promises, CRASH);
   await expect(orders).toContainText([
-    'Recovered',
-    'Recovered',
+    'recovered',
+    'recovered',
     'Acknowledged, but lost',
     'Lost, never acknowledged',
   ]);
   await promises.getByRole('radio', { name: 'full' }).check();
   await pressAll(page, promises, ['Write an order', ...CRASH]);
-  await expect(orders.last()).toContainText('Recovered');
+  await expect(orders.last()).toContainText('recovered');
 });
 
 test('durability/acknowledged-writes: the figure works with the keyboard alone', async ({
