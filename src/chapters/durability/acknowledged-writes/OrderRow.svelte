@@ -58,7 +58,7 @@ function travel(start: number, end: number, part = progress): number {
 }
 </script>
 
-{#snippet card(column: number, value: string, record?: Entry['record'], key = order)}
+{#snippet card(column: number, value: string, record?: Entry['record'] | 'corrupt', key = order)}
   <div class="carrier" style:--at={column}>
     <Card entry={{ key, value, record }} />
     {#if record}<span class="sr-only">{record}</span>{/if}

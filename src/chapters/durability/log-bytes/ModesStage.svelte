@@ -48,7 +48,7 @@ function resultOf(recovery: RecoveryState): [text: string, isGood?: boolean] {
         {#each rowsOf(log) as row, index (row.offset)}
           {const fate = $derived(fateOf(recovery, log, row))}
           {const record = $derived(fate && FATE_CONCEPTS[fate])}
-          {const [key, value] = $derived(log.records[index - 1]?.operation ?? [])}
+          {const [key, value = null] = $derived(log.records[index - 1]?.operation ?? [])}
           <div class="record">
             {#if key === undefined}<b
                 class="shape"
