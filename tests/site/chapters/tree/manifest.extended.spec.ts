@@ -111,7 +111,7 @@ test('the exercise can be solved with Step and Back', { tag: '@phone' }, async (
   await expect(figure.getByLabel('Manifest files')).toContainText(/Manifest 10\s*garbage/);
   await press(button(figure, 'Compact'), hasTouch);
   await seek(figure);
-  await cutAfter('Step back', 4);
+  await cutAfter('Step back', 5);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(exercise.locator('.solved')).toBeVisible();
 });
