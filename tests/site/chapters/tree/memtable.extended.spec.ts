@@ -213,7 +213,7 @@ test('a reader who only scrolls to the deletes can delete a key', async ({ page 
 });
 
 test('a put in the middle of a flush says why the flush has finished', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto(PAGE);
   const figure = await startFigure(page, 'memtable');
   await button(figure, 'Flush to a table').click();
   await button(figure, 'Put').click();
