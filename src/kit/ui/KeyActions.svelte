@@ -1,6 +1,6 @@
 <script lang="ts">
-// A field for a key of printable ASCII characters, with a button for each operation on it. It
-// follows a figure's suggested button, and has a separate row on a phone.
+// A field for a key, with a button for each operation on it. It follows a figure's suggested button,
+// and has a separate row on a phone.
 import type { AnyPlayer } from '../play/player.svelte.ts';
 import Prose from './Prose.svelte';
 import { Steady } from './steady.svelte.ts';
@@ -14,10 +14,12 @@ interface Props {
   idleVerbs?: number;
   /** The browser refuses to submit a longer key, and states the limit. */
   maxlength: number;
+  /** Set if the figure can draw any character, and not only printable ASCII. */
+  acceptsUnicode?: boolean;
   /** The key that the figure shows, which the field offers until the reader types. */
   key?: string | undefined;
 }
-let { player, verbs, idleVerbs = 1, maxlength, key = '' }: Props = $props();
+let { player, verbs, idleVerbs = 1, maxlength, acceptsUnicode, key = '' }: Props = $props();
 
 // svelte-ignore state_referenced_locally (a figure keeps its player)
 const shown = new Steady(player, () => key);
@@ -37,8 +39,8 @@ function onsubmit(event: SubmitEvent): void {
     aria-label="Any key"
     placeholder="Any key"
     required
-    pattern={`(?! *$)[ -~]{1,${maxlength}}`}
-    title="Up to {maxlength} ASCII characters"
+    pattern={`(?! *$)${acceptsUnicode ? '.' : '[ -~]'}{1,${maxlength}}`}
+    title="Up to {maxlength} {acceptsUnicode ? '' : 'ASCII '}characters"
     autocomplete="off"
     autocapitalize="off"
     autocorrect="off"

@@ -37,6 +37,7 @@ function call(verb: 'put' | 'get' | 'delete', typed: string): void {
         Delete: (typed) => call('delete', typed),
       }}
       idleVerbs={2}
+      acceptsUnicode
       maxlength={CHARACTERS_MAX}
     />
   {/snippet}

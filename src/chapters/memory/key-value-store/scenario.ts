@@ -15,7 +15,7 @@ export const CHARACTERS_MAX = 12;
 const LOOKUPS = ['cy', 'eve'];
 const NEW_KEYS = 'gus hal ida jon kim lou max ned pam ray sam tim uma val wes ann'.split(' ');
 
-const isText = matching(new RegExp(`^.{0,${CHARACTERS_MAX}}$`, 's'));
+const isText = matching(new RegExp(`^.{0,${CHARACTERS_MAX}}$`, 'su'));
 
 export const hashTable = defineScenario<HashWorld, HashAction, HashFigureState, HashFigureEvent>({
   id: 'hash-table',
