@@ -47,7 +47,8 @@ for (const [path, ids] of Object.entries(FIGURES))
       await page.goto(`${path}/`);
       const figure = await startFigure(page, id);
       expect(await figure.evaluate(dashedOnDisk)).toEqual([]);
-      await figure.evaluate((one) => (one as Hooked).ferrisFigure.reset());
+      await page.reload();
+      await startFigure(page, id);
       await figure.locator('[data-primary]').first().click();
       await expect(figure).not.toHaveAttribute('data-preloading');
       expect(await figure.evaluate(dashedOnDisk)).toEqual([]);

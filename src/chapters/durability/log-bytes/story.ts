@@ -51,8 +51,8 @@ export function narrate(passage: LogPassage): StepDrafts {
   if (cut)
     return [...cutSteps(passage, cut), { ...result, caption: cutResultOf(passage, recovery) }];
   const isSilent = action.do === 'set' && verdict === 'torn tail' && !after.isTorn;
-  const isLost = isSilent && keptWrites(recovery, after.log) < after.log.records.length;
-  const loss = isLost ? ' A synced write is lost.' : '';
+  const lost = isSilent ? after.log.records.length - keptWrites(recovery, after.log) : 0;
+  const loss = lost > 0 ? ` ${plural(lost, 'synced write is', 'synced writes are')} lost.` : '';
   return [
     changeStep(passage),
     damageStep(passage, recovery),

@@ -290,6 +290,15 @@ describe('what the page says of recovery', () => {
 });
 
 describe('the exercises', () => {
+  test('a silent loss is counted', () => {
+    const lossAfter = (...offsets: number[]) =>
+      sentencesAfter(logBytes, (player) =>
+        player.actInstead([...SCRIPT, ...offsets.map(flipped)]),
+      ).at(-1);
+    expect(lossAfter(230)).toMatch(/1 synced write is lost\.$/);
+    expect(lossAfter(210, 200)).toMatch(/2 synced writes are lost\.$/);
+  });
+
   const checks = { losesNothing, resurrectsKey, losesTheLastTwo };
 
   for (const [name, check] of Object.entries(checks)) {
