@@ -189,6 +189,7 @@ li,
   inset: auto auto 0 var(--x);
   width: var(--card-width);
   translate: calc(-1 * var(--x));
+  pointer-events: none;
 }
 
 /* The result has a line of its own on the card, so a long key cannot displace it. */

@@ -5,7 +5,7 @@ import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { capitalize, plural } from '../../../kit/ui/format.ts';
 import { costText, OPEN, READ_MEMBERS, whenOpen } from '../../../kit/worlds/reads/members.ts';
-import { costOf, type ReadState } from '../../../kit/worlds/reads/projection.ts';
+import { costOf, type Reading, type ReadState } from '../../../kit/worlds/reads/projection.ts';
 import {
   COUNTER,
   orderKey,
@@ -117,24 +117,15 @@ function narrateGet(passage: ReadPassage, key: string): StepDrafts {
     name: 'Memtables',
     phrase: 'The get checks the memtables first',
   };
-  if (row?.isMemory)
-    return [
-      {
-        ...memtables,
-        focus: row.places,
-        code: 'walk',
-        caption:
-          reading?.value === null
-            ? sentence`The get finds a tombstone for ${code(key)} in the ${row.name}, so it returns “not found” and checks no table.`
-            : sentence`The get finds ${code(key)} in the ${row.name}. Older data can’t matter, so it checks no table.`,
-      },
-    ];
+  if (row?.isMemory) {
+    const caption =
+      reading?.value === null
+        ? sentence`The get finds a tombstone for ${code(key)} in the ${row.name}, so it returns “not found” and checks no table.`
+        : sentence`The get finds ${code(key)} in the ${row.name}. Older data can’t matter, so it checks no table.`;
+    return [{ ...memtables, focus: row.places, code: 'walk', caption }];
+  }
   const mistakes = asked.filter(({ filter, answer }) => filter === 'maybe' && answer === 'nothing');
   const operands = asked.filter(({ answer }) => answer === 'merge');
-  const { reads } = costOf(reading);
-  const isOrder = /^order \d{3}$/.test(key);
-  // A get uses an operand's block twice, and the drawing does not show the second use.
-  const cost = operands.length > 0 ? `read ${plural(reads, 'block')} from disk` : costText(reading);
   return [
     {
       ...memtables,
@@ -161,7 +152,7 @@ function narrateGet(passage: ReadPassage, key: string): StepDrafts {
           ? `In ${plural(mistakes.length, 'table')}, a false positive makes the get search a block needlessly.`
           : operands.length > 0
             ? `The get collects ${plural(operands.length, 'merge operand')} on the way, and continues to the base value.`
-            : `One filter says “maybe”, so the get ${reads > 0 ? 'reads one block of that table into memory' : 'needs one block, which is already in the cache'}.`,
+            : `One filter says “maybe”, so the get ${costOf(reading).reads > 0 ? 'reads one block of that table into memory' : 'needs one block, which is already in the cache'}.`,
     },
     {
       ...motionOf(entries.slice(-1), BLOCK_MS),
@@ -169,9 +160,19 @@ function narrateGet(passage: ReadPassage, key: string): StepDrafts {
       focus: 'tray',
       phrase: 'The get returns its result',
       code: operands.length > 0 ? 'merged' : row ? 'found' : 'missing',
-      caption: row
-        ? `${operands.length > 0 ? 'The result is' : `${capitalize(row.name)} has the value`} “${reading?.value}”. The get checked ${asked.length} runs, and ${cost}.`
-        : `No run has the key. The get checked ${asked.length} of them, ${reads > 0 ? 'and' : 'but'} ${cost}.${isOrder ? '' : ` Stored keys look like “${KEYS.deep}”.`}`,
+      caption: resultText(reading, row?.name, operands.length > 0),
     },
   ];
+}
+
+/** @param source the name of the run that has the key's value, if any */
+function resultText(reading: Reading | undefined, source: string | undefined, isMerged: boolean) {
+  const { reads } = costOf(reading);
+  const { key = '', value, asked = [] } = reading ?? {};
+  // A get uses an operand's block twice, and the drawing does not show the second use.
+  const cost = isMerged ? `read ${plural(reads, 'block')} from disk` : costText(reading);
+  const hint = /^order \d{3}$/.test(key) ? '' : ` Stored keys look like “${KEYS.deep}”.`;
+  return source
+    ? `${isMerged ? 'The result is' : `${capitalize(source)} has the value`} “${value}”. The get checked ${asked.length} runs, and ${cost}.`
+    : `No run has the key. The get checked ${asked.length} of them, ${reads > 0 ? 'and' : 'but'} ${cost}.${hint}`;
 }
