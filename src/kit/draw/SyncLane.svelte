@@ -22,13 +22,26 @@ interface Props {
   syncTicks: number | null;
   isOff: boolean;
   diskNote: string;
+  /** Set to -1 to leave the lane out of the tab order. */
+  tabindex?: number;
   /** The line above the lane. */
   heading: Snippet;
   /** Further objects, which lie under the tiles. */
   children: Snippet;
 }
-let { player, name, tiles, size, cacheX, syncTicks, isOff, diskNote, heading, children }: Props =
-  $props();
+let {
+  player,
+  name,
+  tiles,
+  size,
+  cacheX,
+  syncTicks,
+  isOff,
+  diskNote,
+  tabindex,
+  heading,
+  children,
+}: Props = $props();
 
 const isSettled = $derived(isOff || player.cursor === player.length);
 
@@ -72,7 +85,8 @@ function explain(): void {
       ></span>
     {/each}
   </div>
-  <button type="button" aria-label="{name}: count the durable writes" onclick={explain}></button>
+  <button type="button" aria-label="{name}: count the durable writes" {tabindex} onclick={explain}
+  ></button>
 </div>
 
 <style>

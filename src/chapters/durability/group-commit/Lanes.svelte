@@ -42,6 +42,7 @@ const names = $derived(
       size={grid.size}
       cacheX={CACHE_X}
       syncTicks={syncs < lane.syncs.length ? lane.syncTicks : null}
+      tabindex={node === GROUPED ? 0 : -1}
       diskNote="a box per sync"
     >
       {#snippet heading()}
