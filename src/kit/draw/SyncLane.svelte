@@ -21,27 +21,16 @@ interface Props {
   /** The time at which the sync in flight began. */
   syncTicks: number | null;
   isOff: boolean;
-  diskNote: string;
+  note: string;
   /** Set to -1 to leave the lane out of the tab order. */
   tabindex?: number;
   /** The line above the lane. */
-  heading: Snippet;
+  head: Snippet;
   /** Further objects, which lie under the tiles. */
   children: Snippet;
 }
-let {
-  player,
-  name,
-  tiles,
-  size,
-  cacheX,
-  syncTicks,
-  isOff,
-  diskNote,
-  tabindex,
-  heading,
-  children,
-}: Props = $props();
+let { player, name, tiles, size, cacheX, syncTicks, isOff, note, tabindex, head, children }: Props =
+  $props();
 
 const isSettled = $derived(isOff || player.cursor === player.length);
 
@@ -61,10 +50,10 @@ function explain(): void {
   style:--width="{size[0]}cqw"
   style:--height="{size[1]}cqh"
 >
-  <p class="heading" data-part="totals" data-bare>{@render heading()}</p>
+  <p class="heading" data-part="totals" data-bare>{@render head()}</p>
   <span></span>
   <Medium kind="memory" name="Page cache" note="not synced" {isOff} part="cache" />
-  <Medium kind="disk" note={diskNote}><div class="log-tape"></div></Medium>
+  <Medium kind="disk" {note}><div class="log-tape"></div></Medium>
   {#if syncTicks !== null && !isOff}
     <i class="progress" style:scale="{ramp(player.nowTicks - syncTicks, [0, SYNC_TICKS])} 1"></i>
   {/if}
@@ -85,8 +74,7 @@ function explain(): void {
       ></span>
     {/each}
   </div>
-  <button type="button" aria-label="{name}: count the durable writes" {tabindex} onclick={explain}
-  ></button>
+  <button type="button" aria-label="{name}: count its writes" {tabindex} onclick={explain}></button>
 </div>
 
 <style>
@@ -156,7 +144,6 @@ function explain(): void {
 
 .entry-card {
   position: absolute;
-  inset: 0 auto auto 0;
   width: var(--width);
   height: var(--height);
   transform: scale(var(--card-scale, 0.85));

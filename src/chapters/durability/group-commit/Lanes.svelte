@@ -43,9 +43,9 @@ const names = $derived(
       cacheX={CACHE_X}
       syncTicks={syncs < lane.syncs.length ? lane.syncTicks : null}
       tabindex={node === GROUPED ? 0 : -1}
-      diskNote="a box per sync"
+      note="a box per sync"
     >
-      {#snippet heading()}
+      {#snippet head()}
         <strong>{names[node]}</strong>
         <span style:min-width="4.5rem">
           <b>{syncs}</b>

@@ -41,7 +41,6 @@ const buttons: Button[] = $derived([
     <div class="race">
       {#each MODES as mode, nth (mode)}
         {const lane = $derived(lanes[nth]!)}
-        {const { lost } = $derived(lane)}
         <div style:display="grid" data-part={mode} data-bare>
           <SyncLane
             {player}
@@ -51,15 +50,15 @@ const buttons: Button[] = $derived([
             size={SIZE}
             cacheX={CACHE_X}
             syncTicks={lane.syncTicks}
-            diskNote="log"
+            note="log"
           >
-            {#snippet heading()}
+            {#snippet head()}
               <span class="ui-ellipsis"><b>{mode}</b> {RULES[mode]}</span>
               {#if phase !== 'ready'}
                 <span><b>{lane.acknowledged}</b> acknowledged</span>
-                <span class={{ missing: !!lost }} data-part="losses">
-                  <b>{lost ?? atRisk(lane)}</b>
-                  {lost === null ? 'at risk' : 'lost'}
+                <span class={{ missing: !!lane.lost }} data-part="losses">
+                  <b>{lane.lost ?? atRisk(lane)}</b>
+                  {lane.lost === null ? 'at risk' : 'lost'}
                 </span>
               {/if}
             {/snippet}
