@@ -20,7 +20,7 @@ let { key, ondrag }: { key: string; ondrag: ((key: string) => void) | undefined 
       oninput={({ currentTarget }) => ondrag(orderKey(currentTarget.valueAsNumber))}
     />
   {/if}
-  <Card entry={{ key }} class="on-axis" part="stop:axis" inert />
+  <Card entry={{ key }} part="stop:axis" inert />
 </div>
 
 <style>
@@ -48,5 +48,13 @@ input::-webkit-slider-thumb {
   width: var(--card-width);
   height: var(--target);
   appearance: none;
+}
+
+div :global(.entry) {
+  position: absolute;
+  inset: auto auto 0 var(--x);
+  width: var(--card-width);
+  translate: calc(-1 * var(--x));
+  pointer-events: none;
 }
 </style>

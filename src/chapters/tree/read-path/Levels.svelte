@@ -92,7 +92,7 @@ const trips = $derived([
         ></i>
       {/each}
       {#if index < depth}<i class="line ui-extent"></i>{/if}
-      {#if row.isMemory}{@render place(row.places, 'on-axis')}{/if}
+      {#if row.isMemory}{@render place(row.places, 'beside')}{/if}
     </span>
   </li>
 {/snippet}
@@ -127,7 +127,7 @@ const trips = $derived([
       </div>
     {/each}
   </Medium>
-  <Medium kind="disk" note="box = block">
+  <Medium kind="disk" note="one box per block">
     <ol aria-label="Runs on disk, newest first">
       {#each rows as row, at (row.name)}{#if !row.isMemory}{@render run(row, at)}{/if}{/each}
     </ol>
@@ -137,6 +137,7 @@ const trips = $derived([
 <style>
 .runs {
   --gutter: 9.25rem;
+  --row: calc(2.3rem + var(--stage-spare) / 10);
   --card-width: 4.5rem;
   --card-height: 1.3rem;
   display: grid;
@@ -168,8 +169,12 @@ li,
 .filter {
   display: grid;
   grid-template: auto 1fr / 100%;
-  height: calc(2.3rem + var(--stage-spare) / 10);
-  padding-block-start: 3px;
+  height: var(--row);
+  padding-block-start: 4px;
+}
+
+li {
+  row-gap: 2px;
 }
 
 .filter {
@@ -184,11 +189,9 @@ li,
   height: var(--card-height);
 }
 
-.runs :global(.on-axis) {
+.beside {
   position: absolute;
-  inset: auto auto 0 var(--x);
-  width: var(--card-width);
-  translate: calc(-1 * var(--x));
+  inset: auto calc(100% + var(--space-2)) 0 auto;
   pointer-events: none;
 }
 
@@ -283,6 +286,7 @@ li,
 @container figure (width < 36rem) {
   .runs {
     --gutter: 7.5rem;
+    --row: 2.5rem;
     --card-width: 3.6rem;
     --text-label: var(--text-min);
   }

@@ -106,7 +106,7 @@ export function stopOf({ reading, filter }: ReadState): string {
 
 /** Describes a read's outcome in a row. */
 export function statusOf(row: LevelRow, reading: Reading, isReached: boolean): string {
-  if (row.filter === 'no') return 'not read';
+  if (row.filter === 'no') return '';
   const reads = row.boxes.filter(({ from }) => from === 'file').length;
   const isCached = row.boxes.some(({ from }) => from === 'cache');
   const cost = reads > 0 ? [plural(reads, 'read')] : isCached ? ['cached'] : [];
