@@ -54,7 +54,7 @@ const isFalling = (id: number) => falling?.some(({ write }) => write === id);
         : '',
   )}
   <button
-    class="cards ui-pressable"
+    class={['cards ui-pressable', { ignored: isIgnored && condition === 'durable' }]}
     type="button"
     data-part="cards-{write} {part}"
     onclick={() => tear(player, write)}
@@ -204,6 +204,10 @@ const isFalling = (id: number) => falling?.some(({ write }) => write === id);
   display: flex;
   width: 100%;
   height: var(--card-height);
+}
+
+.ignored {
+  filter: grayscale(1);
 }
 
 .empty {

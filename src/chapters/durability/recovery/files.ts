@@ -41,7 +41,8 @@ export function logsOf(state: CrashState): DrawnLog[] {
     const records = log.records.flatMap((record) => {
       const write = state.store.writes[record.write ?? -1];
       if (!write) return [];
-      const [isReplayed, isIgnored] = [isOn && record.replayed, isOn && write.fate === 'lost'];
+      const isReplayed = isOn && record.replayed;
+      const isIgnored = isOn && (write.fate === 'lost' || (!!log.verdict && !record.replayed));
       const condition = conditionOf(record);
       return { write: write.id, rows: rowsOf(write), condition, isReplayed, isIgnored };
     });

@@ -65,15 +65,15 @@ function cutStep(passage: CrashPassage): StepDraft | undefined {
     };
   const having = (condition: string) => unsynced.filter((one) => one.condition === condition);
   const [torn, lost] = [having('corrupt'), having('lost')];
-  const [phrase, fate] = torn[0]
-    ? [`record ${torn[0].write + 1} tears`, `${recordsText(torn)} only in part`]
+  const [extent, fate] = torn[0]
+    ? ['partly', `${recordsText(torn)} only in part`]
     : lost[0]
-      ? ['unsynced data too', `nothing of ${recordsText(lost)}`]
-      : ['unsynced data survives', `all of ${recordsText(unsynced)}`];
+      ? ['not', `nothing of ${recordsText(lost)}`]
+      : ['already', `all of ${recordsText(unsynced)}`];
   return {
     ...step,
-    phrase: `Memory is lost, and ${phrase}`,
-    caption: sentence`The power cut erases memory, and ${VOLATILE} data may or may not survive. This time, the disk has stored ${fate}.`,
+    phrase: `Unsynced data had ${extent} reached the disk`,
+    caption: `The power cut erases memory. A disk stores unsynced data at its own pace, and this one had stored ${fate}.`,
     until: restored,
     legs: [restored],
     motionMs: MOVE_MS,
@@ -96,7 +96,7 @@ function stopStep(passage: CrashPassage): StepDraft | undefined {
       name: 'Stop',
       phrase: 'A bad checksum ends the replay',
       caption: `Record ${torn.write + 1} fails its checksum, so the replay stops there.${rest}`,
-      until: bad,
+      until: passage.find('wal.replay.end', ({ index }) => index > bad.index) ?? bad,
       legs: [bad],
       motionMs: MOVE_MS,
       code: bad,

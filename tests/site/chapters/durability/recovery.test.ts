@@ -123,7 +123,7 @@ describe('the crash figure', () => {
     cutAndRestart(player, TORN);
     expect(watch(player).captions.filter(Boolean)).toMatchInlineSnapshot(`
       [
-        "Memory is lost, and record 5 tears",
+        "Unsynced data had partly reached the disk",
         "Each valid record is applied again",
         "A bad checksum ends the replay",
         "The store opens with the first 4 of 6 writes, and no gap. It had not acknowledged the rest as durable.",
