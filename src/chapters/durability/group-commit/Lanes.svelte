@@ -79,7 +79,7 @@ const names = $derived(
 <style>
 .lanes {
   --wrap: wrap;
-  --card-scale: 0.68;
+  --card-scale: 0.6;
   display: grid;
   grid-template-rows: repeat(2, minmax(0, 1fr));
   gap: var(--space-2);
@@ -95,7 +95,8 @@ span i {
   display: inline-block;
   max-width: 50%;
   height: 0.7rem;
-  background: var(--ink-soft);
+  margin-inline: 0.2em;
+  background: var(--c-volatile);
 }
 
 .queue {
@@ -108,9 +109,9 @@ span i {
 
 .frame {
   position: absolute;
-  inset: calc(var(--height) * 0.04) auto auto calc(var(--width) * 0.04);
-  width: calc(var(--width) * (var(--length) - 0.08));
-  height: calc(var(--height) * 0.92);
+  inset: calc(var(--height) * 0.08) auto auto calc(var(--width) * 0.08);
+  width: calc(var(--width) * (var(--length) - 0.16));
+  height: calc(var(--height) * 0.84);
   background: var(--surface);
   border: min(2px, var(--width) / 12) solid var(--c-durable);
   border-radius: calc(var(--width) / 6);

@@ -26,6 +26,12 @@ const previous = $derived(before && currentKey(before.table));
 const count = $derived(table.buckets.length);
 const bits = $derived(bitsOf(count));
 const depth = $derived(Math.max(3, ...table.buckets.map(({ length }) => length)));
+/** The entries that a get has compared with its key, and passed. */
+const passed = $derived(
+  call?.startsWith('get') && lookup
+    ? table.buckets[lookup.bucket]!.slice(0, table.at?.position ?? (result ? Infinity : 0))
+    : [],
+);
 const hasArrived = $derived(before?.keyAt !== 'hash' || (progress ?? 1) > 0.8);
 
 /** Once the key has arrived, the digits of its hash appear, and then the wire to its bucket. */
@@ -90,6 +96,7 @@ const trips = $derived([
           <Card
             entry={{ key, value, record: isLost ? 'lost' : undefined }}
             part={isCurrent ? 'current' : key === previous ? 'previous' : ''}
+            class={{ passed: passed.some((one) => one.key === key) }}
             isRow={depth > 4}
             data-action={JSON.stringify({ do: 'get', key })}
           />
@@ -114,6 +121,14 @@ const trips = $derived([
 .stage :global(.entry) {
   width: 100%;
   height: 100%;
+}
+
+.stage :global(.passed::after) {
+  position: absolute;
+  inset: auto 2px 0 auto;
+  font-weight: 700;
+  color: var(--wrong);
+  content: '≠';
 }
 
 .caller,

@@ -104,7 +104,7 @@ function changeSteps(passage: ManifestPassage): StepDrafts {
     },
     synced && {
       name: 'Sync',
-      phrase: `Table ${table} is durable, but not listed`,
+      phrase: `A sync makes table ${table} durable`,
       caption: `A sync makes table ${table} durable. The manifest does not list it, so it is not part of the database yet.`,
       until: synced,
       legs: [synced],

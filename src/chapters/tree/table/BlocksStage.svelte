@@ -188,6 +188,11 @@ p {
   height: calc(5 * var(--row) + 8px);
 }
 
+/* The filter can share a row with the last block, but is no part of it. */
+.block + i {
+  margin-inline-start: var(--space-3);
+}
+
 .large {
   display: grid;
   grid-template-columns: repeat(var(--columns), 1fr);

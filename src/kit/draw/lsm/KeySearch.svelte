@@ -19,13 +19,15 @@ const fold = $derived(new Fold(NO_FILES, projectFiles, player.entries as readonl
 const files = $derived(fold.at(player.cursor).files.filter(({ named }) => named !== 'deleted'));
 const own = $derived(files.filter((file) => findKey(file, key)?.kind === 'key'));
 const others = $derived(files.filter((file) => findKey(file, key)?.kind === 'other'));
+const isSynced = (file: FileState) =>
+  file.named === 'durable' && findKey(file, key)!.offset < file.durableBytes;
 </script>
 
 {#snippet buttons(found: readonly FileState[])}
-  {#each found as { name } (name)}
-    {const selection = $derived(selectFile(player.state, name, key))}
+  {#each found as file (file.name)}
+    {const selection = $derived(selectFile(player.state, file.name, key))}
     <button class="ui-pressable" type="button" onclick={(event) => onopen(event, selection)}>
-      {titleOf(selection)}
+      {titleOf(selection)}{isSynced(file) ? '' : ' (not synced)'}
     </button>
   {/each}
 {/snippet}
