@@ -224,6 +224,7 @@ const isFalling = (id: number) => falling?.some(({ write }) => write === id);
 
 .row > .header {
   width: 4.75rem;
+  margin-inline-start: var(--space-1);
   line-height: 1.1;
 }
 

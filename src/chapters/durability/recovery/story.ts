@@ -148,13 +148,16 @@ function resultOf(passage: CrashPassage): Caption {
     const why = before.isLying ? ', because the disk lied about its syncs' : '';
     return sentence`The guarantee is broken: recovery lost ${plural(promised - survived, 'write')} that had been acknowledged as ${DURABLE}${why}.`;
   }
+  const hadLost = before.store.writes.some(({ fate }) => fate === 'lost');
+  if (asked === 0 && hadLost)
+    return ['The store opens empty again. The lost writes do not return.'];
   if (asked === 0) return ['The store opens empty, because the client had not written anything.'];
   const last = livingWrites(before).at(-1);
   if (survived === asked && last?.stage === 'cut short')
     return [
       `The store opens with every write, even write ${last.id + 1}, which it had not acknowledged.`,
     ];
-  if (survived === asked && before.store.writes.some(({ fate }) => fate === 'lost'))
+  if (survived === asked && hadLost)
     return [
       `The store opens again with the same ${plural(asked, 'write')}. Recovery has changed no file.`,
     ];

@@ -141,6 +141,9 @@ describe('the crash figure', () => {
     crash(player, { do: 'restart', survive: 'nothing' }, true);
     player.seek(player.length);
     expect(captionText(player.caption)).toContain('recovery lost 3 writes');
+    cutAndRestart(player, TORN);
+    player.seek(player.length);
+    expect(captionText(player.caption)).toContain('opens empty again');
     crash(player, TORN, false);
     player.seek(player.length);
     expect(captionText(player.caption)).toContain('first 4 of 6 writes');
