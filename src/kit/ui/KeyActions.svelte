@@ -33,7 +33,7 @@ function onsubmit(event: SubmitEvent): void {
 }
 </script>
 
-<form class="key-actions ui-row" {onsubmit}>
+<form class="key-actions ui-row" style:--verbs={Object.keys(verbs).length} {onsubmit}>
   <input
     class="control control-mono"
     aria-label="Any key"
@@ -57,7 +57,7 @@ function onsubmit(event: SubmitEvent): void {
 form {
   flex: 1 1 12rem;
   flex-wrap: nowrap;
-  max-width: 17rem;
+  max-width: max(17rem, var(--verbs) * 7rem);
 }
 
 input.control {

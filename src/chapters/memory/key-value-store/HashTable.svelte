@@ -15,7 +15,9 @@ const latest = $derived(player.playing ? player.stateAt(player.length) : player.
 /** The field holds a key, optionally followed by "=" and a value. */
 function call(verb: 'put' | 'get' | 'delete', typed: string): void {
   const [key = '', value = nextValue(latest)] = typed.split(/ *= *(.*)/);
-  if (verb !== 'put') player.act({ do: verb, key });
+  if ([key, value].some((text) => [...text].length > CHARACTERS_MAX))
+    player.notify(`In this figure, a key or a value has at most ${CHARACTERS_MAX} characters.`);
+  else if (verb !== 'put') player.act({ do: verb, key });
   else if (hasRoomFor(latest, key)) player.act({ do: verb, key, value });
   else player.notify(fullCaption(`${KEYS_MAX} keys`));
 }
@@ -38,7 +40,7 @@ function call(verb: 'put' | 'get' | 'delete', typed: string): void {
       }}
       idleVerbs={2}
       acceptsUnicode
-      maxlength={CHARACTERS_MAX}
+      maxlength={2 * CHARACTERS_MAX + 1}
     />
   {/snippet}
 </Figure>

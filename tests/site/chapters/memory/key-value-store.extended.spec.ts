@@ -55,6 +55,11 @@ test('a full figure refuses a new key, but replaces a value', { tag: '@phone' },
     if (nth < 11) await toTheEnd(figure);
   }
   await expect(figure.locator('.figure-caption')).toContainText('room for only 16 keys');
+  await put('cy=thirteen long');
+  await expect(figure.locator('.figure-caption')).toContainText('at most 12 characters');
+  await put('cy=Ferdinand é');
+  await toTheEnd(figure);
+  await expect(lastCall(figure)).toContainText('Ferdinand é');
   await put('cy = a=b');
   await toTheEnd(figure);
   await expect(lastCall(figure)).toContainText(/put\("cy", "a=b"\)\s*replaced/);
