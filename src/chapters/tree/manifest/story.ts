@@ -92,7 +92,7 @@ function changeSteps(passage: ManifestPassage): StepDrafts {
   return [
     {
       name: 'Write',
-      phrase: `${inputs ? 'Keys merge' : 'New keys are flushed'} into table ${table}`,
+      phrase: `${inputs ? 'Keys merge' : 'New writes are flushed'} into table ${table}`,
       caption: inputs
         ? `A compaction merges ${tablesText(inputs)} into a new file, table ${table}, which is not durable yet.`
         : `A flush writes a new file, table ${table}, which is not durable yet.`,
@@ -200,7 +200,7 @@ function restartSteps(passage: ManifestPassage): StepDrafts {
   return [
     cut && {
       name: 'Power cut',
-      caption: 'The power fails, and the store forgets which tables it was using.',
+      caption: `The power fails, and the store forgets which tables it was using.${unsyncedOf(passage.stateAfter(cut))[0] ? ' What is not synced may or may not have reached the disk.' : ''}`,
       at: cut,
       focus: 'memory',
     },

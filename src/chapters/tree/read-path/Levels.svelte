@@ -31,6 +31,8 @@ const rows = $derived(layoutLevels(now));
 const key = $derived(reading?.key ?? now.deleted.at(-1) ?? KEYS.deep);
 const value = $derived(reading?.value === null ? 'not found' : reading?.value);
 const used = $derived(rows.flatMap(({ boxes }) => boxes.filter(({ from }) => from)));
+const { reads } = $derived(costOf(reading));
+const cached = $derived(used.filter(({ from }) => from === 'cache').length);
 /** The number of rows that the line crosses. A scan seeks in all of them. */
 const reached = $derived(rows.findLastIndex(({ asked, filter }) => asked[0] || filter) + 1);
 const depth = $derived(reading?.kind === 'scan' ? rows.length : reached);
@@ -107,7 +109,7 @@ const trips = $derived([
     <div class="memtables">
       <KeyAxis {key} {ondrag} />
       <div class="tray" data-part="tray">
-        <b>{plural(costOf(reading).reads, 'block')} read</b>
+        <b>{cached > 0 ? `${reads} read, ${cached} cached` : `${plural(reads, 'block')} read`}</b>
         <p class="ui-equal" style:--gap="2px" style:max-width="{2.25 * used.length}rem">
           {#each used as box (box.key)}
             <i class="block" data-part="copy:{box.key}" data-from={box.from}></i>

@@ -162,7 +162,7 @@ test('the controls hold still during the first flush, and the readout follows th
   await button(figure, 'Cut the power').click();
   await button(figure, 'Restart').click();
   await toTheEnd(figure);
-  await expect(captionOf(figure)).toHaveText(mentioning('ignores', 6));
+  await expect(captionOf(figure)).toHaveText(mentioning('ignored', 4));
 });
 
 test('the first press can put the reader’s own key', { tag: '@phone' }, async ({
