@@ -18,6 +18,7 @@ import { mentioning } from '../../support/captions.ts';
 /** The page of each figure that has referrals. */
 const PAGES: Record<string, string> = {
   'hash-table': 'memory/key-value-store',
+  compaction: 'tree/compaction',
   manifest: 'tree/manifest',
   'table-lookup': 'tree/table',
   'read-path': 'tree/read-path',

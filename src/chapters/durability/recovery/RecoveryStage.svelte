@@ -10,6 +10,7 @@ import Table from '../../../kit/draw/Table.svelte';
 import { travel } from '../../../kit/draw/travel.svelte.ts';
 import Unsynced from '../../../kit/draw/Unsynced.svelte';
 import { tablesText } from '../../../kit/events/store.ts';
+import { rovingStop } from '../../../kit/ui/roving-stop.ts';
 import { risingAt } from '../../../kit/worlds/store/replay.ts';
 import { type CrashPlayer, tear } from './commands.ts';
 import { type DrawnRecord, logsOf, recordsOf, tablesOf } from './files.ts';
@@ -56,6 +57,7 @@ const isFalling = (id: number) => falling?.some(({ write }) => write === id);
   <button
     class={['cards ui-pressable', { ignored: isIgnored && condition === 'durable' }]}
     type="button"
+    tabindex={write === logs.at(-1)?.records.at(-1)?.write ? 0 : -1}
     data-part="cards-{write} {part}"
     onclick={() => tear(player, write)}
   >
@@ -66,7 +68,7 @@ const isFalling = (id: number) => falling?.some(({ write }) => write === id);
   </button>
 {/snippet}
 
-<div class="store" {@attach travel(progress, trips)}>
+<div class="store" {@attach travel(progress, trips)} {@attach rovingStop}>
   <Medium kind="memory" isOff={store.phase === 'off' && store.opens > 0}>
     <div class="row memory">
       {#each memory as row (row.sequence)}
