@@ -38,7 +38,10 @@ test('at a zoom of 400% the bars scroll away with the page', async ({ page }) =>
 test('a drawing prints with its fills, on which its text can be white', async ({ page }) => {
   await page.goto('durability/recovery/');
   await page.emulateMedia({ media: 'print' });
-  await expect(page.locator('.figure-stage .entry').first()).toHaveCSS('print-color-adjust', 'exact');
+  await expect(page.locator('.figure-stage .entry').first()).toHaveCSS(
+    'print-color-adjust',
+    'exact',
+  );
 });
 
 test('a chapter prints light, with its details and no controls, and is then restored', async ({
