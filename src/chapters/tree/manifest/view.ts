@@ -18,7 +18,7 @@ export type Role = (typeof KEPT)[number] | 'garbage' | 'deleted' | 'unknown';
 export interface Item {
   /** Its `data-part` name, which is the same before and after the sync. */
   readonly part: string;
-  /** Its name in a sentence. */
+  /** The name that captions use for it. */
   readonly name: string;
   readonly isSynced: boolean;
 }

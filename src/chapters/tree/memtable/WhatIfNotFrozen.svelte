@@ -81,7 +81,7 @@ function describe({ copied, table, isKeptIfFrozen }: (typeof RUNS)[number]): Pos
 }
 
 .hole {
-  border: 2px dashed;
+  border: 2px dotted;
 }
 
 .flush {

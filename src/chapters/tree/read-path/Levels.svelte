@@ -197,7 +197,7 @@ li {
   pointer-events: none;
 }
 
-/* The result has a line of its own on the card, so a long key cannot displace it. */
+/* The result is on a separate line of the card, so a long key cannot displace it. */
 .tray {
   display: grid;
   grid-template: auto 1fr 2rem / 100%;
