@@ -19,7 +19,7 @@ function textOf(node: unknown): string {
   return typeof node === 'object' ? textOf((node as Props | null)?.children) : `${node ?? ''}`;
 }
 
-async function cuesOf(path: string, source: string): Promise<(Cue & Props)[]> {
+export async function cuesOf(path: string, source: string): Promise<(Cue & Props)[]> {
   const cues: (Cue & Props)[] = [];
   const jsx = (component: unknown, props: Cue & Props): Props => {
     if (component === 'Cue') cues.push(props);

@@ -7,7 +7,9 @@ import { Fold } from '../engine.ts';
 import { captionOf, captionText } from './caption.ts';
 import { actionsAt, type History, isCut, type Run, run, scriptOf } from './history.ts';
 import { decodeLink, encodeLink } from './link.ts';
+import { Motion } from './motion.ts';
 import { Narration } from './narration.ts';
+import { GLANCE_MS } from './pace.ts';
 import type { AnyAction, AnyEvent, Scenario } from './scenario.ts';
 import { type HashMemory, stateHash } from './state-hash.ts';
 import { endOfDraft, STEPS_MAX } from './steps.ts';
@@ -43,6 +45,7 @@ export function checkRun<W, A extends AnyAction, S, E extends AnyEvent>(
 ): void {
   checkCaptions(scenario, result);
   checkSteps(scenario, result);
+  for (const fault of missingPhrases(scenario, result)) fail(scenario, fault);
   checkLink(scenario, result.history);
 }
 
@@ -92,6 +95,22 @@ export function checkSteps<W, A extends AnyAction, S, E extends AnyEvent>(
       if (INCOMPLETE.test(text)) fail(scenario, `${where} has an incomplete sentence: ${text}`);
     }
   }
+}
+
+/** Describes each step that plays its events for longer than a glance, but has no phrase. */
+export function missingPhrases<W, A extends AnyAction, S, E extends AnyEvent>(
+  scenario: Scenario<W, A, S, E>,
+  result: Run<A, E>,
+): string[] {
+  const fold = new Fold(scenario.initial, scenario.project, result.entries);
+  const narration = new Narration(scenario, result, (cursor) => fold.at(cursor));
+  const steps = [-1, ...result.spans.keys()].flatMap((action) => narration.stepsOf(action));
+  return steps.flatMap((step) => {
+    if (step.phrase || step.isDetail) return [];
+    const { motionMs } = new Motion(scenario, result, step, narration.startOf(step), {});
+    const remedy = 'Give it a phrase, or “motionMs: 0” if its picture is still.';
+    return motionMs > GLANCE_MS ? `“${captionText(step.caption)}” moves. ${remedy}` : [];
+  });
 }
 
 function checkAfter<W, A extends AnyAction, S, E extends AnyEvent>(

@@ -137,7 +137,6 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
       const legs = (draft.legs ?? []).flatMap((entry) =>
         entry && start <= entry.index && entry.index < reached ? entry.index + 1 : [],
       );
-      const isContinuous = legs.length > 0 || draft.isContinuous;
       return {
         action,
         index,
@@ -150,8 +149,7 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
         name: draft.name,
         recap: draft.recap,
         focus: [draft.focus ?? []].flat(),
-        describesMotion: draft.until !== undefined || isContinuous === true,
-        isContinuous,
+        isContinuous: legs.length > 0 || draft.isContinuous,
         motionMs: draft.motionMs,
         weightOf: draft.weightOf,
         at: draft.at,

@@ -191,11 +191,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPl
     const finishesAction = this.isAtPrompt && at > this.cursor && !isUrgent;
     return this.afterPreload(history.actions, () => {
       const { lineage: parent } = this;
-      const caption = super.caption;
       const hasPrompt = parent.hasPrompt && at >= this.openedAt;
       lineages.set(history, { parent, pressedAt: at, hasPrompt, settings: parent.settings });
       this.#showBranch(branches, this.cursor);
-      this.#playPress(label, caption, finishesAction);
+      this.#playPress(label, finishesAction);
     });
   }
   /**
@@ -224,7 +223,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPl
     const history = { ...scriptOf(this.scenario), actions };
     lineages.set(history, { hasPrompt: false, settings: settingsText(actions) });
     this.replace(history, label);
-    this.#playPress(this.pressLabel ?? label, [], false);
+    this.#playPress(this.pressLabel ?? label, false);
   }
   /** Declares, before the figure mounts, that its suggested press calls `actInstead(actions)`. */
   expectInstead(actions: readonly A[]): void {
@@ -396,8 +395,8 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPl
     for (const command of queued) command();
   }
 
-  #playPress(label: string, held: Caption, finishesAction: boolean): void {
-    const play = (): void => this.playPress(label, held, finishesAction);
+  #playPress(label: string, finishesAction: boolean): void {
+    const play = (): void => this.playPress(label, finishesAction);
     if (!this.#queued?.push(play)) play();
   }
 }

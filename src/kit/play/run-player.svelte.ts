@@ -14,8 +14,9 @@ import { type Caption, captionOf, captionText } from './caption.ts';
 import { type ActionSpan, type History, isScript, type Run, run, scriptOf } from './history.ts';
 import type { FinePosition } from './link.ts';
 import { type Moment, poseOf } from './moment.ts';
-import { type Limits, Motion } from './motion.ts';
+import { type Manner, Motion } from './motion.ts';
 import { Narration } from './narration.ts';
+import { GLANCE_MS } from './pace.ts';
 import { type Mark, Playback } from './playback.svelte.ts';
 import { whyEnded } from './press.ts';
 import { type Brief, Repeats } from './repeats.ts';
@@ -25,10 +26,8 @@ import type { Step, StepId } from './steps.ts';
 
 const TWEEN_MS = 200;
 const RECENT_STATES_MAX = 16;
-/** The Step button answers promptly, so it plays the events of a step within this time. */
-const MANUAL_STEP: Limits = { motionMs: 800 };
-/** A shorter wait for the first sentence is too short to read the label of the press. */
-const LABEL_MS_MIN = 500;
+/** The Step button answers promptly. Its events have played before the sentence has been read. */
+const MANUAL_STEP: Manner = { motionMs: 800 };
 
 /** A continuous step that is partway. A drawing that ignores it draws `state`. */
 export interface Between<S> {
@@ -50,8 +49,6 @@ export interface Driver {
 interface Remark {
   readonly caption: Caption;
   readonly step?: Step | undefined;
-  /** Set if it lasts only while a step plays. */
-  readonly isPassing?: boolean;
 }
 
 /** An engine that the reader has edited (src/kit/code/panel/). */
@@ -119,10 +116,6 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     if (narrated === 'event' || this.#isPrompting || this.#cursor === 0) return undefined;
     return this.#narration.endingAt(this.#cursor);
   });
-  readonly #phrase = $derived.by(() => {
-    const step = this.playing ? this.#motion?.step : undefined;
-    return step?.phrase && !this.#brief?.steps.has(step) ? captionOf(step.phrase) : undefined;
-  });
   /** The step that has begun but not ended, while nothing moves. */
   readonly #restingIn = $derived.by(() => {
     if (this.isMoving || this.#isAtPrompt || this.#narrated === 'event') return undefined;
@@ -135,7 +128,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   });
   readonly #caption = $derived.by(
     () =>
-      this.#phrase ??
+      this.#motion?.cover ??
       this.#remark?.caption ??
       this.#restingPhrase ??
       (this.#isPrompting ? this.#prompt : this.#step?.caption) ??
@@ -370,7 +363,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   restInside(step: Step, progress: number): void {
     const first = this.#narration.startOf(step);
     const motion = new Motion(this.scenario, this.#run, step, first, {});
-    motion.elapsedMs = progress * motion.timing.motionMs;
+    motion.elapsedMs = progress * motion.motionMs;
     this.seek(motion.dueFrom(first));
     this.narrate(step);
     this.#partway = { step, progress };
@@ -382,21 +375,18 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   }
   /** Completes the step in motion, and reports whether that has brought its sentence into view. */
   finishStep(): boolean {
-    const moving = this.#motion?.step;
-    const isCovered = (this.#phrase ?? this.#remark) !== undefined;
-    const isUnseen = this.playing && (moving !== this.#narrated || isCovered);
-    if (moving) this.showStep(moving);
-    return moving !== undefined && isUnseen;
+    const motion = this.#motion;
+    if (motion) this.showStep(motion.step);
+    return motion?.cover !== undefined;
   }
   /** Plays one step from the current position, and pauses. */
   playStep(step: Step | undefined): void {
-    const held = this.#remark?.isPassing ? this.#remark.caption : undefined;
     const followsDetail = this.#step?.isDetail === true && !step?.isDetail;
     this.pause();
     this.taken = 0;
     if (!step) return;
     this.moveTo(Math.max(this.#cursor, this.#run.spans[step.action]?.first ?? 0), false);
-    this.#begin(step, MANUAL_STEP, held);
+    this.#begin(step, MANUAL_STEP);
     this.#followsDetail = followsDetail;
     this.#noteShown(step);
   }
@@ -425,12 +415,12 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   }
   override pause(): void {
     const driver = this.#driver;
-    const isOutdated = this.#motion && this.#cursor > (this.#step?.end ?? Infinity);
+    const step = this.#motion?.step;
     super.pause();
     this.#stepsLeft = Infinity;
     this.#motion = this.#driver = this.#brief = undefined;
-    if (isOutdated) this.narrate('cursor');
-    else if (this.#remark?.isPassing) this.narrate(this.#remark.step ?? 'cursor');
+    // The sentence is not true yet.
+    if (step && !step.isContinuous && this.#cursor < step.end) this.narrate('cursor');
     driver?.stop();
   }
 
@@ -537,21 +527,21 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     const step = this.#narration.playedFrom(this.stepsOf(action)[index] as Step);
     this.seek(this.#narration.startOf(step));
     this.#stepsLeft = count;
-    this.#playFrom(step, []);
+    this.#playFrom(step);
   }
 
-  /** Plays from the start of an action. The caption is empty until its first sentence appears. */
+  /** Plays from the start of an action. */
   protected playAction(action: number): void {
     const step = this.#rewindTo(action);
-    if (step) this.#playFrom(step, []);
+    if (step) this.#playFrom(step);
   }
 
   /**
    * Plays the last action as the reader's press, which the next press follows. Its `label` is the
-   * caption of familiar steps, and of a long wait for the first sentence. `held` covers a short wait.
+   * caption of familiar steps.
    * @param finishesAction set to play the rest of the action at the cursor first
    */
-  protected playPress(label: string, held: Caption, finishesAction: boolean): void {
+  protected playPress(label: string, finishesAction: boolean): void {
     const { spans, history } = this.#run;
     const step = finishesAction ? this.nextStep : this.#rewindTo(spans.length - 1);
     this.taken = Math.min((spans.at(-1)?.first ?? this.length) + 1, this.length);
@@ -561,9 +551,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     const isShortened = this.shortensRepeats && !(action && this.scenario.keepsPace?.(action));
     if (isShortened && this.settings !== undefined)
       this.#brief = this.#repeats.plan(this.settings, history, this.#stepsFrom(step), caption);
-    this.#playFrom(step, held);
-    const waitMs = this.#motion?.timing.captionMs ?? 0;
-    if (label && waitMs >= LABEL_MS_MIN) this.#remark = { caption, isPassing: true };
+    this.#playFrom(step);
   }
 
   /** Moves to the start of an action, and returns the first step from there. */
@@ -649,41 +637,36 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     const step = this.#narration.after(this.start);
     if (!step) return;
     this.seek(this.start);
-    this.#playFrom(step, []);
+    this.#playFrom(step);
   }
 
-  #playFrom(step: Step, held?: Caption): void {
+  #playFrom(step: Step): void {
     this.#firstStep = step;
     super.play();
-    this.#playOn(step, held);
+    this.#playOn(step);
   }
 
-  #playOn(next: Step, held?: Caption): void {
+  #playOn(next: Step): void {
     const step = this.#narration.playedFrom(next);
     const endMs = this.#brief?.steps.get(step);
     this.#stepsLeft--;
-    this.#begin(step, endMs === undefined ? {} : { endMs }, held);
-    if (endMs !== undefined) this.#showLabel(this.step);
+    if (endMs) this.#begin(step, { endMs, cover: this.#brief?.label });
+    else if (step.phrase) this.#begin(step, { cover: captionOf(step.phrase) });
+    else this.#begin(step, { motionMs: GLANCE_MS });
   }
 
-  /** `held` is the caption until the step's sentence appears, unless another step's is on display. */
-  #begin(step: Step, limits: Limits, held = this.#caption): void {
+  #begin(step: Step, manner: Manner): void {
     const resumed = this.#partway?.step === step ? this.#partway.progress : 0;
     const from = resumed > 0 ? this.#narration.startOf(step) : this.#cursor;
     const ticks = resumed > 0 ? 0 : this.#clockTicks;
-    const most = this.isStill ? { ...limits, motionMs: 0 } : limits;
-    const motion = new Motion(this.scenario, this.#run, step, from, most, ticks);
-    motion.elapsedMs = resumed * motion.timing.motionMs;
-    if (typeof this.#narrated !== 'object') this.#remark = { caption: held, isPassing: true };
-    else if (this.#phrase) this.#remark = { caption: held, step: this.#narrated, isPassing: true };
+    const fitted = this.isStill ? { ...manner, motionMs: 0 } : manner;
+    const motion = new Motion(this.scenario, this.#run, step, from, fitted, ticks);
+    motion.elapsedMs = resumed * motion.motionMs;
+    this.narrate(step);
     this.#motion = motion;
     this.#followsDetail = false;
     this.#clockTicks = motion.nowTicks;
     this.requestFrames();
-  }
-
-  #showLabel(step: Step | undefined): void {
-    this.#remark = { caption: this.#brief?.label ?? [], step, isPassing: true };
   }
 
   protected tick(elapsedMs: number): boolean {
@@ -696,19 +679,15 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
 
   #advance(motion: Motion<A>, elapsedMs: number): void {
     motion.elapsedMs += elapsedMs;
-    const { step, timing, progress } = motion;
+    const { step, progress } = motion;
     const isBrief = this.#brief?.steps.has(step);
     const isPartway = step.isContinuous && progress < 1 && (step.legs || !this.#followsDetail);
     this.#clockTicks = motion.nowTicks;
     this.#partway = isPartway ? { step, progress: motion.stepProgress } : undefined;
     this.moveTo(motion.dueFrom(this.#cursor), !motion.isInVirtualTime);
-    if (motion.elapsedMs >= timing.captionMs && (this.#narrated !== step || !isBrief)) {
-      this.narrate(step);
-      if (isBrief) this.#showLabel(step);
-    }
     if (progress < 1) return;
     const next = this.playing && this.#stepsLeft > 0 ? this.#narration.after(step) : undefined;
-    if ((next || this.#phrase) && motion.elapsedMs < timing.endMs) return;
+    if ((next || (motion.cover && !isBrief)) && motion.elapsedMs < motion.endMs) return;
     this.#noteShown(step);
     if (next) this.#playOn(next);
     else this.pause();

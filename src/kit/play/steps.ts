@@ -2,13 +2,13 @@
 // and may cover many events. A scenario's `narrate` divides each action into one to five steps.
 //
 //     events   | put  append  append  sync.begin  sync.end  delete  ack |
-//     steps    |---- until ---------->|            at ^             result
+//     steps    |------------- at >|--------------- at >|--- result >|
 //
-// 1. A step with `until` describes motion. Its sentence appears first, and its events play under it.
-// 2. A step with `at` describes a moment. Its events play first, so the sentence is true as soon as
-//    it appears.
-// 3. A step with neither describes the state that the previous step left, and plays no events.
-// 4. The last step ends with the action, and appears after all of its events unless it has `until`.
+// 1. A step plays the events up to `at`. Its caption appears first, and they play under it.
+// 2. Its phrase is true while they play, and its sentence is true afterward. Without a phrase, they
+//    play within half a second, before the sentence can be read.
+// 3. A step without `at` describes the state that the previous step left, and plays no events.
+// 4. The last step ends with the action.
 // 5. A detail is an additional step, which Step and Back visit but playback passes over.
 //
 // Steps are derived from the run and are not stored. A share link names one only as a hint.
@@ -16,6 +16,7 @@
 import type { Recorded } from '../engine.ts';
 import type { AnyEvent } from './action.ts';
 import type { Caption, CaptionSource } from './caption.ts';
+import { GLANCE_MS } from './pace.ts';
 
 export const STEPS_MAX = 5;
 
@@ -94,19 +95,22 @@ export class Passage<A, S, E extends AnyEvent> {
 /** A step as a scenario declares it. Positions are entries, which are included, or cursors. */
 export interface StepDraft {
   readonly caption: CaptionSource;
-  /** Three to seven words that replace the sentence during playback. They must be true throughout. */
+  /**
+   * Up to seven words that replace the sentence during playback, and are true throughout. Required
+   * if the events play for over half a second.
+   */
   readonly phrase?: CaptionSource | undefined;
   /** A word or two for the slider. It names a phase, and not an outcome. */
   readonly name?: string | undefined;
   /** The result on which a repeated press ends, if the last step's caption does not state it. */
   readonly recap?: CaptionSource | undefined;
-  readonly until?: Recorded<unknown> | number | undefined;
+  /** The position at which the step ends. */
   readonly at?: Recorded<unknown> | number | undefined;
   /** The first event that the drawing shows. The step's earlier events take no time. */
   readonly from?: Recorded<unknown> | undefined;
   /** The parts of the drawing to highlight, as named by their `data-part` attributes. */
   readonly focus?: string | readonly string[] | undefined;
-  /** Overrides the time in which the step's events play, at most the reading time by default. */
+  /** The time in which the events play: 0 if they change no picture, and at most 1.5 s by default. */
   readonly motionMs?: number;
   /**
    * Returns the weight, within `motionMs`, of the virtual time that precedes an event. By default,
@@ -115,7 +119,7 @@ export interface StepDraft {
   readonly weightOf?: ((entry: Recorded<unknown>) => number) | undefined;
   /**
    * Set if the drawing follows `player.between` for `motionMs`, so that the slider can rest inside
-   * the step. Its sentence appears first, and must be true throughout.
+   * the step.
    */
   readonly isContinuous?: boolean | undefined;
   /**
@@ -159,8 +163,6 @@ export interface Step
   readonly legs?: readonly number[] | undefined;
   readonly caption: Caption;
   readonly focus: readonly string[];
-  /** Whether the sentence appears before the events play, instead of after. */
-  readonly describesMotion: boolean;
   readonly motionMs: number | undefined;
 }
 
@@ -175,9 +177,8 @@ export function precedes(one: StepId, other: StepId): boolean {
 }
 
 /** Returns the cursor position at which a draft ends, if it names one. */
-export function endOfDraft({ until, at }: StepDraft): number | undefined {
-  const position = until ?? at;
-  return typeof position === 'object' ? position.index + 1 : position;
+export function endOfDraft({ at }: StepDraft): number | undefined {
+  return typeof at === 'object' ? at.index + 1 : at;
 }
 
 /**
@@ -213,7 +214,9 @@ export function narrateEvents<S, E extends AnyEvent>(passage: Passage<unknown, S
     .sort((a, b) => counts.get(a.event.type)! - counts.get(b.event.type)!)
     .slice(0, STEPS_MAX - 1)
     .sort((a, b) => a.index - b.index);
-  return [...others, last].map((entry) => passage.stepAt(entry, entry?.event.type));
+  return [...others, last].map(
+    (at) => at && { caption: passage.describe(at), at, focus: at.event.type, motionMs: GLANCE_MS },
+  );
 }
 
 /** Removes the names from shared narration, in a figure where they would answer a prediction. */

@@ -2,7 +2,7 @@
 // link or as the solution, and plays a given win as a short replay.
 
 import type { History } from '../../kit/play/history.ts';
-import { timingOf } from '../../kit/play/pace.ts';
+import { stepMsOf } from '../../kit/play/pace.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import type { BankEvent } from './bank.ts';
 import type { Clock } from './buttons.ts';
@@ -70,9 +70,8 @@ export class ChallengePlayer extends Player<BankWorld, Move, BankState, BankEven
   override play(): void {
     super.play();
     // Playback ends as soon as the last sentence appears.
-    const timings = this.stepsAhead().map((step) => timingOf(step, 1));
-    const lastMs = timings.pop()?.captionMs ?? 0;
-    const plannedMs = timings.reduce((sum, { endMs }) => sum + endMs, lastMs);
+    const timed = this.stepsAhead().filter(({ phrase }, nth, all) => phrase || all[nth + 1]);
+    const plannedMs = timed.reduce((sum, step) => sum + stepMsOf(step), 0);
     this.#rate = Math.max(plannedMs / REPLAY_MS_MAX, 1);
   }
 

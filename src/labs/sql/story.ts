@@ -42,7 +42,7 @@ function trialSteps(passage: LabPassage, last: Recorded<LabEvent>): Draft[] {
   return [
     build && {
       caption: 'The client builds the index, and then runs the statement again.',
-      until: build,
+      at: build,
     },
     eventStep(passage, last),
   ];
@@ -83,7 +83,7 @@ function statementSteps(passage: LabPassage): Draft[] {
   const election = passage.entries.find(({ event }) => event.type === 'lab.leader');
   const copying = {
     caption: 'The build copies the rows into the index, one batch in each transaction.',
-    until: crash?.index ?? batches.at(-1),
+    at: crash?.index ?? batches.at(-1),
     focus,
   };
   const total = `The index is complete, with ${entriesAt(last)}.`;
@@ -103,7 +103,7 @@ function statementSteps(passage: LabPassage): Draft[] {
     },
     {
       caption: 'The client finds the new leader, and the build resumes from its saved position.',
-      until: Math.max(last.index, election.index + 1),
+      at: Math.max(last.index, election.index + 1),
       focus,
     },
     {
@@ -133,7 +133,7 @@ function readStep(passage: LabPassage, { reads, keysRead }: StatementState): Dra
     caption = `The client reads entries of ${index.name}, and looks up only the rows that they point to.`;
   return {
     caption,
-    until: last,
+    at: last,
     focus: reads.map(({ strip }) => `strip-${strip}`),
     motionMs: Math.min(keysRead * MOTION_MS_PER_KEY, MOTION_MS_MAX),
   };

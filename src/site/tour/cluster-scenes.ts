@@ -65,13 +65,13 @@ export function replicateWrite(write: Write): Scene {
     {
       name: 'Send',
       caption: sentence`The client sends ${writeText(write)} to the leader, A, which appends it to its log, after the empty entry (no-op) that every new leader writes.`,
-      until: passage.find('raft.append'),
+      at: passage.find('raft.append'),
       focus: entryParts([A], INDEX),
     },
     {
       name: 'Replicate',
       caption: 'A sends the entry to the others. B and C sync it to their disks, and confirm it.',
-      until: passage.find('raft.commit')?.index,
+      at: passage.find('raft.commit')?.index,
       focus: entryParts([B, C], INDEX),
     },
     {
@@ -104,7 +104,7 @@ export function outliveLeader(write: Write): Scene {
           name: 'Request',
           caption:
             'E starts a new round of voting, called a term, and asks the others for their votes.',
-          until: passage.end,
+          at: passage.end,
           focus: partsOf([E]),
         },
         {
@@ -122,14 +122,14 @@ export function outliveLeader(write: Write): Scene {
         {
           name: 'Vote',
           caption: 'No log is ahead of B’s, so the others vote for B.',
-          until: passage.find('raft.append'),
+          at: passage.find('raft.append'),
           focus: partsOf([B]),
         },
         {
           name: 'Catch up',
           caption:
             'The new leader starts its term with an empty entry, a no-op, and sends D and E what they missed.',
-          until: passage.end,
+          at: passage.end,
           focus: entryParts([D, E], INDEX),
         },
         {

@@ -79,7 +79,7 @@ export function appendStep(passage: LsmPassage): StepDraft {
     name: 'Append',
     caption: sentence`The store appends ${writeText(passage.action as Write)} to a file, its log. The record is not on the disk yet, only in the operating system’s page cache.`,
     from: passage.find('client.write'),
-    until: passage.find('wal.append'),
+    at: passage.find('wal.append'),
     legs: passage.all('wal.append'),
     focus: copiesIn('log', passage.after),
   };
@@ -163,7 +163,7 @@ export function recoverWrite(write: Write): Scene {
           name: 'Replay',
           caption: 'On restart, the store reads its log and repeats each write. This is recovery.',
           from: passage.find('memtable.insert'),
-          until: passage.all('memtable.insert').at(-1),
+          at: passage.all('memtable.insert').at(-1),
           legs: passage.all('memtable.insert'),
         },
         {
@@ -224,7 +224,7 @@ export function flushWrite(write: Write): Scene {
       name: 'Write',
       caption: 'The store writes the entries to the table in key order, and syncs the file.',
       from: passage.find('memtable.freeze'),
-      until: passage.find('file.durable', ({ event }) => event.file.endsWith('.sst')),
+      at: passage.find('file.durable', ({ event }) => event.file.endsWith('.sst')),
       legs: tableLegs(passage),
       focus: passage.after.tables.map((table) => partOf(table)),
     },

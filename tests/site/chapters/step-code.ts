@@ -1,54 +1,19 @@
-// Presses a figure's buttons in many orders, and checks the code that each step names.
+// Checks the code that each step of a figure names, in many histories.
 
 import { expect } from 'vitest';
 import type { CodeEngine } from '../../../src/kit/code/protocol.ts';
 import { codeOfSteps, type StepCode } from '../../../src/kit/code/step-code.ts';
-import { Fold, Random } from '../../../src/kit/engine.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
-import { run, scriptOf } from '../../../src/kit/play/history.ts';
-import { Narration } from '../../../src/kit/play/narration.ts';
-import type { AnyAction, AnyScenario } from '../../../src/kit/play/scenario.ts';
+import { missingPhrases } from '../../../src/kit/play/check-scenario.ts';
+import type { AnyScenario } from '../../../src/kit/play/scenario.ts';
 import { opened } from '../kit/code/replays.ts';
-
-type Actions = readonly AnyAction[];
-
-const WALKS = 2;
-const WALK_PRESSES = 5;
+import { type Actions, buttonHistories, played } from './button-histories.ts';
 
 /** `histories/PAGE.ts` lists whole histories for the controls that are not the scenario's buttons. */
 const extraHistories = import.meta.glob<(scenario: AnyScenario) => readonly Actions[]>(
   './histories/*.ts',
   { import: 'default' },
 );
-
-function played(scenario: AnyScenario, actions: Actions) {
-  const result = run(scenario, { ...scriptOf(scenario), actions });
-  const fold = new Fold(scenario.initial, scenario.project, result.entries);
-  const narration = new Narration(scenario, result, (cursor) => fold.at(cursor));
-  const buttons = result.error ? [] : scenario.buttons(fold.at(result.entries.length));
-  return {
-    result,
-    steps: () => [-1, ...result.spans.keys()].flatMap((action) => narration.stepsOf(action)),
-    presses: buttons.flatMap(({ unavailable, action }): Actions => (unavailable ? [] : [action])),
-  };
-}
-
-/** Yields the script, the script followed by each press, and a few random walks. */
-function* buttonHistories(scenario: AnyScenario): Generator<Actions> {
-  const { script } = scenario;
-  const first = played(scenario, script).presses;
-  yield script;
-  for (const press of first) yield [...script, press];
-  for (let seed = 1; seed <= WALKS && first.length > 0; seed++) {
-    const random = new Random(seed);
-    let actions = [...script, random.pick(first)];
-    for (let count = 1; count < WALK_PRESSES; count++) {
-      const { presses } = played(scenario, actions);
-      if (presses.length > 0) actions = [...actions, random.pick(presses)];
-    }
-    yield actions;
-  }
-}
 
 function faultOf(code: StepCode): string | undefined {
   if (code.kind === 'unnamed') return 'names no code';
@@ -83,6 +48,7 @@ export async function checkStepCode(page: string, scenario: AnyScenario): Promis
   for (const actions of [...buttonHistories(scenario), ...(extra?.(scenario) ?? [])]) {
     const { result, steps: stepsOf } = played(scenario, actions);
     const steps = stepsOf();
+    for (const fault of missingPhrases(scenario, result)) faults.set(fault, fault);
     for (const [nth, code] of (await codeOfSteps(engine, result, steps)).entries()) {
       const caption = captionText(steps[nth]!.caption);
       const fault = faultOf(code);

@@ -94,7 +94,7 @@ export function narrate(passage: ClusterPassage): StepDrafts {
   const from = passage
     .all('net.send')
     .findLast((at) => at.node === id && at.index < (reset?.index ?? 0));
-  const motion = { from, until: passage.end, isContinuous: true };
+  const motion = { from, at: passage.end, isContinuous: true };
   return [...steps, { ...result, ...motion, caption, code }];
 }
 
@@ -170,7 +170,7 @@ function electionSteps(passage: ClusterPassage): StepDraft[] | undefined {
       phrase: crash
         ? `${letterOf(crash.node)} crashes, and the timers run down`
         : 'The election timers run down',
-      until: firstSent('vote'),
+      at: firstSent('vote'),
       isContinuous: true,
       motionMs: 3500,
       code: { name: crash ? 'silence' : 'timeout', at: ran },
@@ -180,7 +180,7 @@ function electionSteps(passage: ClusterPassage): StepDraft[] | undefined {
       name: 'Request',
       caption: `${name} has timed out first, so it starts a new election (term ${ran.event.term}) and asks the others for their votes.`,
       phrase: `${name} times out first, and requests votes`,
-      until: firstSent('vote-reply'),
+      at: firstSent('vote-reply'),
       isContinuous: true,
       motionMs: 3000,
       code: ran,
@@ -190,7 +190,7 @@ function electionSteps(passage: ClusterPassage): StepDraft[] | undefined {
       name: 'Vote',
       caption: 'Each server has one vote per term, and gives it to the first candidate that asks.',
       phrase: 'Each server votes once per term',
-      until: deciding?.index,
+      at: deciding?.index,
       isContinuous: true,
       motionMs: 2800,
       code: {

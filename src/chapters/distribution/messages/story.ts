@@ -60,7 +60,7 @@ export function narrate(passage: MessagesPassage): StepDrafts {
   ].filter((step) => step !== undefined);
   steps.sort((a, b) => a.at.index - b.at.index);
   const cause = causeOf(passage, steps[0]?.at.index ?? passage.end);
-  const phrase = cause?.until === passage.end ? undefined : 'Servers judge only by heartbeats';
+  const phrase = cause?.at === passage.end ? undefined : 'Servers judge only by heartbeats';
   return withPhrases(passage, [cause, ...steps, { ...resultOf(passage.after), phrase }]);
 }
 
@@ -79,7 +79,7 @@ function causeOf(passage: MessagesPassage, quietEnd: number): StepDraft | undefi
   if (!first) return undefined;
   if (action.do === 'slow' && action.stepTicks > 0) {
     const phrase = `${letterOf(action.node)} slows down, and its messages queue`;
-    return { ...passage.stepAt(first, focus, 'Slow down')!, phrase, until: quietEnd };
+    return { ...passage.stepAt(first, focus, 'Slow down')!, phrase, at: quietEnd, code: first };
   }
   if (first.event.type !== 'node.pause' && first.event.type !== 'node.crash')
     return { caption: passage.describe(first), at: first, focus };
@@ -92,7 +92,7 @@ function causeOf(passage: MessagesPassage, quietEnd: number): StepDraft | undefi
     name: 'Silence',
     caption: `${letterOf(first.node)} ${what}, ${effect}.`,
     phrase: `${letterOf(first.node)} ${what}, and the silence grows`,
-    until: quietEnd,
+    at: quietEnd,
     code: first,
     focus,
   };

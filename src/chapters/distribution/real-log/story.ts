@@ -47,7 +47,7 @@ export function narrate(passage: ClusterPassage): StepDrafts {
   const ending = isVoteInFlight ? 'The response reaches A' : undefined;
   const phrase = action.do === 'crash' ? 'A and C continue without B' : ending;
   const result = { name: 'Result', phrase, motionMs: phrase ? 2000 : 0, ...resultOf(passage) };
-  return [...steps.map((step) => ({ motionMs: STEP_MS, until: step.at, ...step })), result];
+  return [...steps.map((step) => ({ motionMs: STEP_MS, ...step })), result];
 }
 
 function voterStep(entry: Recorded<WorldEvent>, passage: ClusterPassage): StepDraft | undefined {

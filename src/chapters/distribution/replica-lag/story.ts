@@ -27,7 +27,7 @@ export function narrateTrial(passage: TrialPassage): StepDrafts {
       name: 'Save',
       caption: `${story === 'outage' ? 'B crashes. ' : cut}Ann saves ${NEW}. Her request goes to A, the leader.`,
       phrase: `${cut && 'With C cut off, '}Ann saves ${NEW}`,
-      until: sent,
+      at: sent,
       focus,
       code: 'write',
     },
@@ -39,7 +39,7 @@ export function narrateTrial(passage: TrialPassage): StepDrafts {
           : `A has logged ${NEW} as record 2, but won’t respond until ${replicas} servers have it.`,
       phrase:
         replicas === 1 ? 'A responds without waiting' : `A needs ${replicas} copies to respond`,
-      until: write,
+      at: write && write.index + 1,
       // Ann's next request replaces the response, so the step rests on it.
       ...(replicas === 1 && { motionMs: 1300 }),
       code: 'saved',
@@ -84,7 +84,7 @@ function reloadSteps(passage: TrialPassage, read: Call): StepDrafts {
       name: 'Reload',
       caption: request,
       phrase: `Ann reloads, and reads from ${name}`,
-      until: arrival,
+      at: arrival,
       focus,
       code: { name: 'read', at: arrival },
     },
@@ -92,7 +92,7 @@ function reloadSteps(passage: TrialPassage, read: Call): StepDrafts {
       name: 'Wait',
       caption: `${name} holds the read until record 2 arrives.`,
       phrase: `${name} holds the read for record 2`,
-      until: applied,
+      at: applied,
       focus,
       code: { name: 'hold', at: arrival },
     },
@@ -139,7 +139,7 @@ function partitionSteps(passage: TrialPassage, read: Call): StepDrafts {
     : `${name} cannot reach A to check, so Bob times out after ${read.waitedMs} ms. ${name} is consistent, but not available.`;
   const phrase = read.response ? `${name} responds from its own log` : `${name} tries to reach A`;
   return [
-    { name: 'Read', caption, phrase: `Bob reads from ${name}`, until: arrivalOf(passage), focus },
+    { name: 'Read', caption, phrase: `Bob reads from ${name}`, at: arrivalOf(passage), focus },
     { caption: result, phrase, motionMs: 2000, focus },
   ];
 }

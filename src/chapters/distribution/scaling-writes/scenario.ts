@@ -81,7 +81,7 @@ function narrate(passage: Passage<ScalingAction, ScalingState, Cluster>): StepDr
       ...changeText(passage.stateBefore(entry).cluster, entry.event),
       focus: `test-${entry.event.line}-${entry.event.servers}`,
       from: entry,
-      until: entry,
+      at: entry,
       isContinuous: true,
       motionMs: MOTION_MS,
       code: nth === 0 ? pathOf(line).name : 'growth',

@@ -16,7 +16,7 @@ import { GROUPED, type GroupAction, type GroupEvent, type Load, msText, RULES } 
 type GroupPassage = Passage<GroupAction, GroupState, GroupEvent>;
 type Entry = Recorded<GroupEvent> | undefined;
 /** A step whose sentence describes the state at its end. It has no end if the power fails first. */
-type Phase = Omit<StepDraft, 'caption'> & { until: Entry; describe?(state: GroupState): string };
+type Phase = Omit<StepDraft, 'caption'> & { at: Entry; describe?(state: GroupState): string };
 
 export const LANE_NAMES = ['one sync each', 'group commit'];
 
@@ -28,11 +28,11 @@ export function narrate(passage: GroupPassage): StepDrafts {
   const result = isComplete ? totals(after, action) : progressIn(after);
   const steps: StepDraft[] = [];
   let reached = passage.first;
-  for (const { until, describe = progressIn, ...step } of phasesOf(passage, action)) {
-    const end = until ? until.index + 1 : passage.end;
+  for (const { at, describe = progressIn, ...step } of phasesOf(passage, action)) {
+    const end = at ? at.index + 1 : passage.end;
     if (end <= reached) continue;
-    const caption = until && end < passage.end ? describe(passage.stateAfter(until)) : result;
-    steps.push({ ...step, caption, until: end, isContinuous: true });
+    const caption = at && end < passage.end ? describe(passage.stateAfter(at)) : result;
+    steps.push({ ...step, caption, at: end, isContinuous: true });
     reached = end;
   }
   return steps;
@@ -55,7 +55,7 @@ function phasesOf(passage: GroupPassage, { clients, isImport }: Load): Phase[] {
       describe: () =>
         'Each square is a write. It waits in the page cache until a sync, shown as a blue bar, has stored it on the disk.',
       from: passage.find('client.arrive'),
-      until: restAfter(commits[0]),
+      at: restAfter(commits[0]),
       motionMs: 2200,
       focus: 'cache',
       code: own('wal.sync')[0] ?? 'summary',
@@ -65,7 +65,7 @@ function phasesOf(passage: GroupPassage, { clients, isImport }: Load): Phase[] {
       phrase: 'Other writes wait for the busy disk',
       describe: ({ lanes }) =>
         `While the disk is busy with that sync, the queue grows to ${plural(waitingCount(lanes[GROUPED]), 'write')}.`,
-      until: passage.entries.findLast(
+      at: passage.entries.findLast(
         ({ timeTicks }) => timeTicks < (synced[0]?.timeTicks ?? Infinity),
       ),
       motionMs: 1800,
@@ -79,7 +79,7 @@ function phasesOf(passage: GroupPassage, { clients, isImport }: Load): Phase[] {
         : 'With group commit, they share one sync',
       describe: ({ lanes }) =>
         `With group commit, the second sync stores ${plural(sizeOf(lanes[GROUPED], 1), 'write')}. Without it, a sync stores only 1.`,
-      until: restAfter(synced[1]),
+      at: restAfter(synced[1]),
       motionMs: 3600,
       focus: 'second-sync',
       code: commits[1] ? { name: 'group', at: commits[1] } : 'waiting',
@@ -87,7 +87,7 @@ function phasesOf(passage: GroupPassage, { clients, isImport }: Load): Phase[] {
     {
       name: 'Race',
       phrase: isLimited ? 'Each group has a limited size' : 'Group commit takes the whole queue',
-      until: restAfter(lastAnswer),
+      at: restAfter(lastAnswer),
       motionMs: 3800,
       focus: isRotated ? 'empty-sync' : 'queue',
       code: isRotated ? 'rotate' : lastAnswer ? { name: 'acknowledge', at: lastAnswer } : 'waiting',
@@ -95,7 +95,7 @@ function phasesOf(passage: GroupPassage, { clients, isImport }: Load): Phase[] {
     {
       name: 'Finish',
       phrase: 'Without group commit, writes still wait',
-      until: undefined,
+      at: undefined,
       motionMs: 3000,
       focus: 'totals',
       code: 'summary',

@@ -118,7 +118,7 @@ function cutSteps(passage: LogPassage, cut: Recorded<LogEvent>): StepDraft[] {
       phrase: 'Recovery checks each record in turn',
       caption: sentence`The store restarts, and recovery verifies the ${CHECKSUM} of each record in turn.`,
       from: passage.all('log.open').at(-1),
-      until: passage.end - 1,
+      at: passage.end - 1,
       focus: 'log',
       motionMs: READING_MS,
       code: passage.find('wal.replay.bad') ?? passage.all('wal.replay.record').at(-1) ?? 'summary',

@@ -74,7 +74,7 @@ function cutStep(passage: CrashPassage): StepDraft | undefined {
     ...step,
     phrase: `Unsynced data had ${extent} reached the disk`,
     caption: `The power cut erases memory. A disk stores unsynced data at its own pace, and this one had stored ${fate}.`,
-    until: restored,
+    at: restored,
     legs: [restored],
     motionMs: MOVE_MS,
   };
@@ -96,7 +96,7 @@ function stopStep(passage: CrashPassage): StepDraft | undefined {
       name: 'Stop',
       phrase: 'A bad checksum ends the replay',
       caption: `Record ${torn.write + 1} fails its checksum, so the replay stops there.${rest}`,
-      until: passage.find('wal.replay.end', ({ index }) => index > bad.index) ?? bad,
+      at: passage.find('wal.replay.end', ({ index }) => index > bad.index) ?? bad,
       legs: [bad],
       motionMs: MOVE_MS,
       code: bad,

@@ -27,7 +27,7 @@ export function narrate(passage: OrderPassage): StepDrafts {
     {
       name: 'Hash table',
       caption: sentence`The hash of ${name(action.key)} selects one bucket, in which the table checks ${entries(inHash)}.`,
-      until: passage.find('client.answer'),
+      at: passage.find('client.answer'),
       focus: 'hash',
       code: 'hash get',
     },
@@ -75,7 +75,7 @@ function scanned(passage: OrderPassage): StepDrafts {
       legs: looksIn('hash'),
       motionMs: CHECK_MS * looksIn('hash').length || 3000,
       caption: 'A hash table scatters adjacent keys, so the scan has to check every bucket.',
-      until:
+      at:
         passage.find('client.answer') ??
         passage.all('scale.progress').findLast(({ event }) => event.side === 'hash'),
       focus: 'hash',
@@ -87,7 +87,7 @@ function scanned(passage: OrderPassage): StepDrafts {
       legs: sortedLegs,
       motionMs: CHECK_MS * sortedLegs.length || 2000,
       caption: sentence`The sorted list ${begin ? 'takes shortcuts to' : 'searches for'} ${name(isBack ? to : from)}, and then reads ${isBack ? 'backward' : 'adjacent keys'} until it leaves the range.${result}`,
-      until: end,
+      at: end,
       focus: 'sorted',
       code: hasRead ? scan : 'empty scan',
     },

@@ -112,7 +112,7 @@ function narrate(passage: Passage<CompareAction, CompareState, CompareEvent>): S
     },
     {
       caption: sentence`The loop subtracts each pair of bytes. The cast ${code('as number')} is only for the type checker, and converts nothing.`,
-      until: passage.all('compare.bytes').at(-1),
+      at: passage.all('compare.bytes').at(-1),
       focus: 'code',
     },
     {

@@ -44,7 +44,7 @@ function mistakeSteps(passage: ShopPassage): StepDrafts {
     },
     {
       caption: `The shop stays open, and ${ordersText(later.flatMap(({ ids }) => ids))} arrive before you notice.`,
-      until: passage.all('shop.archive').at(-1),
+      at: passage.all('shop.archive').at(-1),
       code: 'sql.row',
       focus: 'replica',
     },
@@ -77,7 +77,7 @@ function copySteps(passage: ShopPassage): StepDrafts {
   return [
     {
       caption: `A new transaction inserts ${plural(copied.length, 'row')} from the copy into the running cluster.`,
-      until: passage.end,
+      at: passage.end,
       focus: ['statement', 'copy'],
       code: 'copy',
     },

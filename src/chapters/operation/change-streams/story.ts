@@ -50,7 +50,7 @@ export function narrateStream(passage: SyncPassage): StepDrafts {
     passage.stepAt('sync.stream', 'consumer'),
     count > 0 && {
       caption: `The consumer reads ${plural(count, 'commit')} from the change log, and updates the cache.`,
-      until: passage.all('sync.apply').at(-1),
+      at: passage.all('sync.apply').at(-1),
       focus: ['log', 'consumer'],
       code: { name: 'read', at: passage.find('sync.stream') },
     },
@@ -83,7 +83,7 @@ export function narrateTrial(passage: SyncPassage<Design>): StepDrafts {
     passage.action.saves === 'after'
       ? 'For each commit, the consumer updates the cache, emails Ann, and then saves its position.'
       : 'For each commit, the consumer saves its position, and then updates the cache and emails Ann.';
-  const work = { caption, until: crash?.index ?? passage.end, focus: 'consumer' };
+  const work = { caption, at: crash?.index ?? passage.end, focus: 'consumer' };
   if (!crash) return [work, { caption: fault ?? success, focus: 'inbox' }];
   const { commit, view } = crash.event;
   const isSaved = view.saved === commit;
@@ -98,7 +98,7 @@ export function narrateTrial(passage: SyncPassage<Design>): StepDrafts {
     },
     {
       caption: `It restarts from its saved position, ${view.saved}, so it ${isSaved ? `skips commit ${commit}` : `receives commit ${commit} again`}.`,
-      until: passage.end,
+      at: passage.end,
       focus: ['consumer', `commit-${commit}`],
     },
     {

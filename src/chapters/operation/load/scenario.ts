@@ -155,12 +155,12 @@ function narrateBurst(
   return [
     {
       caption: `Requests arrive at ${action.perSecond} per second, until the burst.`,
-      until: passage.find('load.slice', ({ event }) => event.nowMs >= BURST_MS),
+      at: passage.find('load.slice', ({ event }) => event.nowMs >= BURST_MS),
       focus: 'connections',
     },
     {
       caption: `For half a second, requests arrive at ${grouped(perSecond)} per second. Watch the queue during and after the burst.`,
-      until: end,
+      at: end,
       focus: 'queue',
     },
     done(
@@ -179,7 +179,7 @@ function narrate(passage: Passage<LoadAction, LoadState, LoadEvent>): StepDrafts
     return [
       {
         caption: `${arrive}, and the servers keep up.`,
-        until: end,
+        at: end,
         focus: 'connections',
         code: 'arrive',
       },
@@ -189,7 +189,7 @@ function narrate(passage: Passage<LoadAction, LoadState, LoadEvent>): StepDrafts
   const behind = `The servers complete only about ${throughput} per second`;
   const arriving = {
     caption: `${arrive}, whether or not a connection is free.`,
-    until: first + Math.round((end - first) / 2),
+    at: first + Math.round((end - first) / 2),
     code: 'arrive',
     focus: 'connections',
   };
@@ -198,7 +198,7 @@ function narrate(passage: Passage<LoadAction, LoadState, LoadEvent>): StepDrafts
       arriving,
       {
         caption: `${behind}, so the queue reaches its limit of ${action.queueMax} and rejects the excess.`,
-        until: end,
+        at: end,
         code: 'reject',
         focus: 'queue',
       },
@@ -210,7 +210,7 @@ function narrate(passage: Passage<LoadAction, LoadState, LoadEvent>): StepDrafts
     arriving,
     {
       caption: `${behind}, so the excess waits in the queue, which keeps growing.`,
-      until: end,
+      at: end,
       code: 'queue',
       focus: 'queue',
     },

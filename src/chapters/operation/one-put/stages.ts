@@ -44,18 +44,17 @@ export function stepsOf(passage: PutPassage, stages: readonly Stage[]): StepDraf
 
   let from = 0;
   return stages.flatMap(({ lastsWhile, motionMsMax = 3000, ...step }) => {
-    const until =
+    const at =
       moments.findLast((moment) => lastsWhile(stateBefore(moment))) ??
       moments.find((moment) => moment === step.from);
-    if (!until) return [];
-    const played = entries.slice(from, until.index + 1 - first);
-    moments = moments.slice(moments.indexOf(until) + 1);
+    if (!at) return [];
+    const played = entries.slice(from, at.index + 1 - first);
+    moments = moments.slice(moments.indexOf(at) + 1);
     from += played.length;
     const slowMs = PLAYED_MS_PER_TICK * played.reduce((sum, entry) => sum + weightOf(entry), 0);
     const motionMs = Math.min(Math.max(slowMs, MOTION_MS_MIN), motionMsMax);
-    const isUnfinished =
-      lastsWhile(passage.stateAfter(until)) && until.event.type !== 'put.blocked';
+    const isUnfinished = lastsWhile(passage.stateAfter(at)) && at.event.type !== 'put.blocked';
     const caption = isUnfinished ? [...captionOf(step.phrase), '.'] : step.caption;
-    return { ...step, caption, until, weightOf, motionMs, isContinuous: true };
+    return { ...step, caption, at, weightOf, motionMs, isContinuous: true };
   });
 }

@@ -116,7 +116,7 @@ function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDra
     return [
       {
         caption: 'Both runs derive every timeout and every message delay from the same seed.',
-        until: end,
+        at: end,
         code: 'timeout',
         focus: 'run',
       },
@@ -136,7 +136,7 @@ function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDra
   return [
     {
       caption: 'Both runs use the same seed, but server C also reads the real clock.',
-      until: diverged.index,
+      at: diverged.index,
       code: 'clock',
       focus: 'run',
     },
@@ -155,7 +155,7 @@ function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDra
     {
       caption:
         'From then on, the runs diverge: each colored message has no match in the other run.',
-      until: end,
+      at: end,
       focus: 'run',
       motionMs: RUN_PLAYED_MS,
       code: 'compare',

@@ -84,7 +84,7 @@ function narrate(passage: Passage<QueryAction, IndexesState, IndexesEvent>): Ste
       { caption: whyUnused(action), at: passage.find('shop.plan'), focus: 'index' },
       {
         caption: 'The query scans the whole table, and tests every row.',
-        until: reads.at(-1),
+        at: reads.at(-1),
         focus: 'table',
       },
       result,
@@ -104,7 +104,7 @@ function narrate(passage: Passage<QueryAction, IndexesState, IndexesEvent>): Ste
     search,
     {
       caption: 'Each entry ends with an order’s ID, so the query looks up only those rows.',
-      until: reads.at(-1),
+      at: reads.at(-1),
       focus: 'table',
     },
     result,

@@ -43,7 +43,7 @@ function narrate(passage: Passage<LoadAction, PageState, PageEvent>): StepDrafts
   const [first, second] = passage.all('page.response');
   const listing = {
     caption: `The first query asks for the ${ORDER_COUNT} orders. Its request and response make one round trip.`,
-    until: first,
+    at: first,
     code: 'list',
     focus: ['query', 'message'],
   };
@@ -53,13 +53,13 @@ function narrate(passage: Passage<LoadAction, PageState, PageEvent>): StepDrafts
       {
         caption:
           'The orders have no names, so the loop asks for the first order’s customer, and waits again.',
-        until: second,
+        at: second,
         focus: 'first-line',
         code: { name: 'loop', at: passage.all('page.result')[1] },
       },
       {
         caption: `The loop repeats that for the other ${ORDER_COUNT - 1} orders, one round trip after another.`,
-        until: passage.end,
+        at: passage.end,
         focus: 'loop',
         code: 'loop',
       },
@@ -67,7 +67,7 @@ function narrate(passage: Passage<LoadAction, PageState, PageEvent>): StepDrafts
     join: [
       {
         caption: 'The join asks for the orders and their names in one query.',
-        until: first,
+        at: first,
         code: 'fetch',
         focus: ['query', 'message'],
       },
@@ -76,7 +76,7 @@ function narrate(passage: Passage<LoadAction, PageState, PageEvent>): StepDrafts
       listing,
       {
         caption: 'The second query asks for all of their customers at once.',
-        until: second,
+        at: second,
         code: 'batch',
         focus: ['query', 'message'],
       },

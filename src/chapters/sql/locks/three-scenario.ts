@@ -134,7 +134,7 @@ function narrate(passage: Passage<ThreeAction, ThreeState, ThreeEvent>): StepDra
     passage.stepAt(first, changed ?? ['T1', 'T2', 'T3']),
     last && {
       caption: `In the shortest, ${order} run one statement each, in that order.`,
-      until: last.index,
+      at: last.index,
       focus: statements.map(({ event }) => nameOf(event.transaction)),
     },
     ...(last ? statementSteps(last.event, passage.end) : []),

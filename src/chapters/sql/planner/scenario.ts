@@ -112,7 +112,7 @@ function narrate(passage: Passage<StaleAction, StaleState, StaleEvent>): StepDra
     imported && {
       caption:
         'The import adds new orders of other customers. It updates the indexes, but not the statistics.',
-      until: imported,
+      at: imported,
       focus: 'actual-by_status',
       code: 'import',
     },
@@ -129,7 +129,7 @@ function narrate(passage: Passage<StaleAction, StaleState, StaleEvent>): StepDra
     phase === 'stale' && {
       caption:
         'The query reads the entry and the row of every new order, and discards those of other customers.',
-      until: passage.end,
+      at: passage.end,
       focus: `actual-${index}`,
       code: 'discard',
     },

@@ -170,7 +170,7 @@ function narrate(passage: Passage<CrowdAction, CrowdState, CrowdEvent>): StepDra
   const end = passage.find('crowd.end');
   if (!shown || !end) return [];
   const total = { caption: passage.describe(end), focus: 'totals', code: 'summary' };
-  const start = { until: shown, motionMs: 3000, focus: 'attempts' };
+  const start = { at: shown, motionMs: 3000, focus: 'attempts' };
   if (program === 'add') {
     const caption = 'Each client sends an atomic add, which reads nothing and so cannot conflict.';
     return [{ ...start, caption, code: shown }, total];
@@ -187,8 +187,8 @@ function narrate(passage: Passage<CrowdAction, CrowdState, CrowdEvent>): StepDra
   if (starved[0]) {
     const caption = `Other clients commit while the top one thinks for ${longMs} ms. Within a second, ${starved.length} of its ${long.length} attempts will abort.`;
     const focus = starved.map(({ event }) => partOf(event));
-    const until = starved.find(({ event }) => event.endedMs > WINDOW_MS) ?? shown;
-    return [{ ...start, caption, until, focus, code: starved[0] }, total];
+    const at = starved.find(({ event }) => event.endedMs > WINDOW_MS) ?? shown;
+    return [{ ...start, caption, at, focus, code: starved[0] }, total];
   }
   return [
     { ...start, caption: read, focus: recent.slice(0, 1).map(partOf), code: 'read' },

@@ -36,7 +36,7 @@ function narrateScan(passage: ReadPassage): StepDrafts {
     admitted && {
       name: 'Admit',
       phrase: 'Scanned blocks fill the free space',
-      until: admitted,
+      at: admitted,
       ...requestLegs(passage.slice(first, admitted.index + 1), ADMIT_MS),
       focus: admitted.event.queue,
       code: admitted,
@@ -54,7 +54,7 @@ function narrateScan(passage: ReadPassage): StepDrafts {
     {
       name: 'Scan',
       phrase: onlyLru ? 'Only LRU evicts its hot blocks' : 'The scan uses each block once',
-      until: end,
+      at: end,
       ...requestLegs(rest, EVICT_MS),
       focus: ['lru', 'fifo'],
       code: evicted ? { name: 'evict', at: evicted } : codeOfRequest(passage),

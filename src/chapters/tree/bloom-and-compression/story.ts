@@ -33,7 +33,7 @@ export function narrate(passage: FilterPassage): StepDrafts {
     },
     {
       ...PROBING,
-      until: end,
+      at: end,
       name: 'Probes',
       code: 'hash',
       phrase: 'The query tests the key’s bits',
@@ -60,7 +60,7 @@ function added(end: number, shown: KeyShown): StepDrafts {
   const changed = new Set(shown.zeros).size;
   const key = code(shown.key);
   return [
-    { ...adding(shown), until: end, name: 'Hash', code: 'places' },
+    { ...adding(shown), at: end, name: 'Hash', code: 'places' },
     {
       name: 'Result',
       focus: changed > 0 ? 'zero' : 'probe',
@@ -77,10 +77,10 @@ function built(passage: FilterPassage): StepDrafts {
   const { keys, probes, bitCount } = passage.after;
   const [first, second] = passage.all('filter.add');
   return [
-    first && { ...adding(first.event), until: first, name: 'First key', code: 'firstKey' },
+    first && { ...adding(first.event), at: first, name: 'First key', code: 'firstKey' },
     second && {
       name: 'Other keys',
-      until: passage.end,
+      at: passage.end,
       code: 'lastKey',
       focus: 'memory',
       caption: 'Every other key sets its bits in the same way, and some bits are shared.',
@@ -108,7 +108,7 @@ function askedMany({ before, after, end }: FilterPassage, count: number): StepDr
     ];
   return [
     {
-      until: end,
+      at: end,
       focus: 'unfiltered',
       name: 'Queries',
       code: 'unfiltered',

@@ -196,7 +196,7 @@ function narrateWrite({ entries, after, end }: MergePassage): StepDrafts {
   return [
     {
       name: 'Flush',
-      until: end,
+      at: end,
       isContinuous: true,
       motionMs: entries.length * TABLE_MS,
       focus: 'tables',
@@ -227,7 +227,7 @@ function narrateRead(passage: MergePassage): StepDrafts {
     asks.length > 0 && {
       name: 'Search',
       from: asks[0],
-      until: asks.at(-1),
+      at: asks.at(-1),
       isContinuous: true,
       motionMs: asks.length * TABLE_MS,
       focus: columnPart(key),
@@ -286,7 +286,7 @@ function narrateMerge(passage: MergePassage): StepDrafts {
     })),
     others.length > 0 && {
       name: 'Others',
-      until: others.at(-1),
+      at: others.at(-1),
       motionMs: Math.min(others.length * CHANGE_MS, OTHER_KEYS_MS),
       focus: 'output',
       code: 'newestWins',

@@ -101,7 +101,7 @@ function narrate(passage: Passage<PickerAction, PickerState, PickerEvent>): Step
   return [
     {
       caption: `The compaction merges ${tablesText(action.tables)} into level ${action.level}.`,
-      until: last,
+      at: last,
       focus: [...inputs, ...focus],
     },
     {

@@ -74,7 +74,7 @@ function narrateWrites(passage: TreesPassage): StepDrafts {
   const stall = passage.find('store.stall');
   if (stall) return narrateStalls(passage, stall);
   const opening = passage.before.batches === 0 ? narrateOpening(passage) : [];
-  const rest = passage.slice((opening.at(-1)?.until.index ?? passage.first - 1) + 1);
+  const rest = passage.slice((opening.at(-1)?.at.index ?? passage.first - 1) + 1);
   const last = rest.all('client.measure').at(-1);
   const legs = roundsOf(rest);
   const isMerging = rest.find('compaction.end') !== undefined;
@@ -86,7 +86,7 @@ function narrateWrites(passage: TreesPassage): StepDrafts {
         ? 'Each merge adds to a “rewritten” pile'
         : 'Both stores receive more writes',
       name: 'Race',
-      until: last,
+      at: last,
       legs,
       motionMs: Math.min((legs.length * SLOW_LEG_MS) / 2, RACE_MS),
       focus: 'rewritten',
@@ -103,7 +103,7 @@ function roundsOf(passage: TreesPassage): Recorded<TreesEvent>[] {
   return [...flushes, ...ends].filter((one) => batches.has(one.timeTicks) || one === ends.at(-1));
 }
 
-type Draft = StepDraft & { readonly until: Recorded<TreesEvent> };
+type Draft = StepDraft & { readonly at: Recorded<TreesEvent> };
 
 /** The first flushes, and then each store's first compaction. */
 function narrateOpening(passage: TreesPassage): Draft[] {
@@ -111,19 +111,19 @@ function narrateOpening(passage: TreesPassage): Draft[] {
     .slice(passage.first, passage.find('compaction.begin')?.index)
     .all('store.flush.end')
     .filter(({ node }) => node === POLICIES.length);
-  const until = flushes.at(-1);
-  if (!until) return [];
+  const at = flushes.at(-1);
+  if (!at) return [];
   const order = passage.after.setup?.workload === 'sequential' ? 'ascending' : 'random';
   const flush = {
     caption: `Both stores flush the same ${plural(flushes.length, 'table')} of ${order} keys. A table’s width is its key range, and its area is its size.`,
     phrase: 'Both stores flush the same tables',
     name: 'Flush',
-    until,
+    at,
     legs: flushes,
     focus: POLICIES,
   };
   const compactions = POLICIES.flatMap((policy) => narrateFirstCompaction(passage, policy) ?? []);
-  return [flush, ...compactions.sort((a, b) => a.until.index - b.until.index)];
+  return [flush, ...compactions.sort((a, b) => a.at.index - b.at.index)];
 }
 
 function narrateFirstCompaction(passage: TreesPassage, policy: Policy): Draft | undefined {
@@ -156,7 +156,7 @@ function narrateFirstCompaction(passage: TreesPassage, policy: Policy): Draft | 
   return {
     ...words[policy],
     name,
-    until: ends.at(-1)!,
+    at: ends.at(-1)!,
     legs,
     motionMs: 2 * SLOW_LEG_MS,
     focus: policy,
@@ -184,7 +184,7 @@ function narrateStalls(passage: TreesPassage, stall: Recorded<TreesEvent>): Step
       caption: 'The client leaves no time for compaction, so tables accumulate in level 0.',
       phrase: 'Tables accumulate in level 0',
       name: 'Load',
-      until: stall.index,
+      at: stall.index,
       legs,
       focus: POLICIES,
     },
@@ -193,7 +193,7 @@ function narrateStalls(passage: TreesPassage, stall: Recorded<TreesEvent>): Step
       caption: `In all, the stores stall the client ${plural(passage.all('store.stall').length, 'time')}, which limits the number of runs.`,
       phrase: 'Stalls let compaction catch up',
       name: 'Catch up',
-      until: passage.end,
+      at: passage.end,
       legs,
       focus: POLICIES,
     },

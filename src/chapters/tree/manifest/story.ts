@@ -96,7 +96,7 @@ function changeSteps(passage: ManifestPassage): StepDrafts {
       caption: inputs
         ? `A compaction merges ${tablesText(inputs)} into a new file, table ${table}, which is not durable yet.`
         : `A flush writes a new file, table ${table}, which is not durable yet.`,
-      until: appended,
+      at: appended,
       legs: [appended],
       motionMs: WRITE_MS,
       code: finished ? { name: inputs ? 'entriesCopied' : 'flushed', at: finished } : 'interrupted',
@@ -106,7 +106,7 @@ function changeSteps(passage: ManifestPassage): StepDrafts {
       name: 'Sync',
       phrase: `A sync makes table ${table} durable`,
       caption: `A sync makes table ${table} durable. The manifest does not list it, so it is not part of the database yet.`,
-      until: synced,
+      at: synced,
       legs: [synced],
       motionMs: SYNC_MS,
       code: { name: 'flushed', at: finished },
@@ -181,7 +181,7 @@ function powerStep(passage: ManifestPassage): StepDraft | undefined {
     caption: isKept
       ? `The disk happened to store ${names} before the power failed.`
       : `Without a sync, ${names} did not survive the power cut.`,
-    until: restored,
+    at: restored,
     legs: [restored],
     motionMs: SYNC_MS,
     code: 'fault',

@@ -154,7 +154,7 @@ function earlierFlushStep(passage: MemtablePassage): StepDraft | undefined {
   return {
     name: 'Finish',
     caption: `One memtable is already frozen, so the store first finishes its flush, which writes ${plural(rows.length, 'entry', 'entries')} to table ${table}.`,
-    until: frozenAt,
+    at: frozenAt,
     code: { name: 'tableWritten', at: written },
     focus: `table-${table}`,
   };

@@ -87,7 +87,7 @@ function narrate(passage: Passage<MergeAction, MergeState, MergeEvent>): StepDra
   return [
     { at: first, focus: 'cursor', caption: 'The scan starts with one cursor in each sorted run.' },
     {
-      until: end,
+      at: end,
       motionMs: SCAN_MS,
       focus: 'current',
       caption: `It repeatedly takes the entry with the ${action.backward ? 'largest' : 'smallest'} key among the cursors, and moves only that cursor.`,

@@ -76,7 +76,7 @@ function searched(passage: ListPassage): StepDraft {
   const rule = isByBytes ? 'Keys sort by their bytes' : 'Move right until too far, then down';
   return {
     ...moving(steps.length + 2),
-    until: passage.all('search.compare').at(-1),
+    at: passage.all('search.compare').at(-1),
     focus: 'key',
     code: 'search.end',
     name: 'Search',
@@ -90,7 +90,7 @@ function searched(passage: ListPassage): StepDraft {
 /** Returns the step in which a plain list makes the same search. */
 const walked = (passage: ListPassage) => ({
   ...moving(2.5),
-  until: passage.find('search.end'),
+  at: passage.find('search.end'),
   name: 'Plain list',
   phrase: NO_SKIPS,
 });
@@ -116,7 +116,7 @@ function searchedLarge(passage: ListPassage, large: LargeSearch): StepDrafts {
   return [
     { ...passage.stepAt('large.build', 'list', 'Build')!, phrase: 'Each level omits most keys' },
     {
-      until: passage.all('large.level').at(-1),
+      at: passage.all('large.level').at(-1),
       motionMs: SEARCH_MS,
       focus: 'skip-list',
       code: 'jump',
@@ -125,7 +125,7 @@ function searchedLarge(passage: ListPassage, large: LargeSearch): StepDrafts {
       caption: `The search for key ${grouped(large.target)} starts with long jumps, and takes shorter ones on each lower level.`,
     },
     {
-      until: passage.all('large.walk').at(-1),
+      at: passage.all('large.walk').at(-1),
       motionMs: WALK_MS,
       focus: 'linked-list',
       code: 'linked list',
@@ -164,7 +164,7 @@ function inserted(passage: ListPassage): StepDrafts {
     },
     {
       ...moving(flips.length + 1),
-      until: passage.find('search.end'),
+      at: passage.find('search.end'),
       focus: 'flips',
       code: { name: 'coins', at: links[0] },
       name: COINS,
@@ -178,7 +178,7 @@ function inserted(passage: ListPassage): StepDrafts {
     })),
     {
       ...moving(links.length + 0.5),
-      until: links.at(-1),
+      at: links.at(-1),
       focus: links.map(({ event: { from, level } }) => partOf(from, level)),
       code: links.at(-1),
       name: 'Link',

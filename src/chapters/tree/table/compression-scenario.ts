@@ -103,7 +103,7 @@ function narrate(passage: Passage<TablesAction, TablesState, TablesEvent>): Step
   const raw = compressed.blocks.filter((_, index) => isRaw(after, index)).length;
   return [
     {
-      until: end,
+      at: end,
       focus: 'Compressed',
       caption:
         'The engine compresses each block separately, so that a get can decompress just one.',

@@ -99,7 +99,7 @@ export function replayOf(
         ? `${capitalize(label)}. Earlier in this run: ${harm.sentence}`
         : `The next action is “${label}”.`;
       const cursor = own[0] ? own[0].cursor - 1 : span.end;
-      drafts.push({ ...draftOf(run, { cursor, sentence }), describesMotion: true });
+      drafts.push({ ...draftOf(run, { cursor, sentence }), phrase: sentence });
     }
     drafts.push(...own.map((finding) => draftOf(run, finding)));
     steps.push(
@@ -135,7 +135,7 @@ function sharedSteps(
 
 function draftOf({ entries }: AnyRun, { cursor, sentence, focus = [] }: Finding): Draft {
   const end = Math.min(cursor, entries.length);
-  return { end, caption: [sentence], focus, describesMotion: false, motionMs: undefined };
+  return { end, caption: [sentence], focus, motionMs: undefined };
 }
 
 function actionOf({ spans }: AnyRun, { cursor }: Finding): number {

@@ -111,7 +111,7 @@ export function flushSummary(passage: LsmPassage): StepDraft | undefined {
     : `${subject} flushes memtable ${memtable} to table ${table}, with the newest entry of each key.`;
   const code = isEmpty ? { name: 'tombstoneDropped', at: end } : (end ?? from);
   const [legs, focus] = [tableLegs(passage.slice(from.index)), tablePart(table)];
-  return { name: 'Flush', caption, from, until: passage.end, legs, code, focus };
+  return { name: 'Flush', caption, from, at: passage.end, legs, code, focus };
 }
 
 /** Divides a compaction's inputs into those that it picked and those already in its output level. */
@@ -145,7 +145,7 @@ export function compactionSummary(passage: LsmPassage): StepDraft {
   const focus = [...begun.event.inputs, ...outputs].map(tablePart);
   const code = passage.find('compaction.move') ?? begun;
   const [caption, legs] = [compactionText(passage), tableLegs(passage)];
-  return { name: 'Compact', caption, until: passage.end, legs, focus, code };
+  return { name: 'Compact', caption, at: passage.end, legs, focus, code };
 }
 
 /** Explains the inputs that the policy chose (engine/lsm/compaction/leveled.ts). */
@@ -201,12 +201,12 @@ export function compactionSteps(passage: LsmPassage): StepDrafts {
       : 'It leaves out old versions, and tombstones with nothing left to hide.';
   const deleted = passage.all('file.delete').findLast(isTable);
   return [
-    { ...summary, name: 'Pick', until: passage.first + 1 },
+    { ...summary, name: 'Pick', at: passage.first + 1 },
     written[0] && {
       name: 'Merge',
       caption: `The merge writes ${tablesText(outputs)} in key order. ${omitted}`,
       from: written[0],
-      until: (edit && passage.all('file.durable').findLast(isTable)) ?? written.at(-1),
+      at: (edit && passage.all('file.durable').findLast(isTable)) ?? written.at(-1),
       legs: summary.legs,
       code: edit ? mergeCode(passage) : 'tableWritten',
       focus,

@@ -120,7 +120,7 @@ function withErasure(passage: LsmPassage, steps: StepDrafts): StepDrafts {
     ? sentence`No table has ${key} now, but the manifest still names it in an old key range. For a new manifest, cut the power and compact.`
     : sentence`The store has deleted ${deleted}. No file now contains the key ${key}.`;
   const last = steps.at(-1) || undefined;
-  return steps.with(-1, { ...last, caption, until: undefined, focus: 'search' });
+  return steps.with(-1, { ...last, caption, at: undefined, focus: 'search' });
 }
 
 /** Returns one step for the flush and for each compaction, of which the last covers any excess. */
@@ -132,7 +132,7 @@ function summaries(passage: LsmPassage, stepsMax: number): StepDraft[] {
   const code = steps[stepsMax - 1]?.code;
   return [
     ...steps.slice(0, stepsMax - 1),
-    { name: 'Compact', caption, code, until: passage.end, legs: tableLegs(passage), focus: 'disk' },
+    { name: 'Compact', caption, code, at: passage.end, legs: tableLegs(passage), focus: 'disk' },
   ];
 }
 
@@ -152,7 +152,7 @@ function write(passage: LsmPassage): StepDrafts {
     name: 'Append',
     caption: sentence`The store appends ${subject} to the log, as a record of ${size} bytes. The record is ${VOLATILE} until a sync.`,
     from: passage.find('client.write'),
-    until: appended,
+    at: appended,
     legs: [appended],
     code: appended,
     focus: record,
@@ -173,7 +173,7 @@ function write(passage: LsmPassage): StepDrafts {
   if (!isSyncing) {
     // One quick step, so that a reader's power cut comes after the acknowledgment.
     const caption = sentence`The store appends, inserts and acknowledges ${word(entry.key)} without a sync. The record is ${VOLATILE}: a power cut would lose it.`;
-    const all = { until: acknowledged, legs: [acknowledged], code: acknowledged };
+    const all = { at: acknowledged, legs: [acknowledged], code: acknowledged };
     return [freeze, { ...append, ...all, caption, focus: [record, 'client'] }, ...background];
   }
   const result = {
@@ -184,7 +184,7 @@ function write(passage: LsmPassage): StepDrafts {
   if (background.length === 0) return [freeze, append, sync, insert, result];
   const caption = sentence`The store appends ${subject} to the log, syncs the log, and inserts the entry into the memtable.`;
   const legs = [appended, synced, inserted];
-  const logged = { name: 'Write', caption, until: inserted, legs, code: 'logged', focus: record };
+  const logged = { name: 'Write', caption, at: inserted, legs, code: 'logged', focus: record };
   return [freeze, logged, result, ...background];
 }
 
@@ -297,7 +297,7 @@ function scan(passage: LsmPassage, from: string): StepDrafts {
       name: 'Merge',
       caption: sentence`A scan merges the memtable and ${plural(places.length - 1, 'table')} in key order, starting at ${word(from)}.`,
       from: passage.find('client.scan'),
-      until: end,
+      at: end,
       legs: passage.all('client.scan'),
       code: 'scanStart',
       focus: read,
@@ -313,8 +313,8 @@ function many(passage: LsmPassage): StepDrafts {
   const [writes, ...compactions] = splitAtCompactions(passage);
   const frozen = writes.find('memtable.freeze');
   const cycles = compactions.flatMap((cycle, nth) => {
-    const until = cycle.find('client.write')?.index ?? cycle.end;
-    const summary = { ...compactionSummary(cycle), until, isDetail: nth > 0 };
+    const at = cycle.find('client.write')?.index ?? cycle.end;
+    const summary = { ...compactionSummary(cycle), at, isDetail: nth > 0 };
     return [choiceDetail(cycle), summary, ...flushDetails(cycle)];
   });
   const legs = [...passage.all('memtable.insert'), ...tableLegs(passage)];
@@ -327,7 +327,7 @@ function many(passage: LsmPassage): StepDrafts {
     {
       name: 'Write',
       caption: `The client sends ${MANY_WRITES} random writes.`,
-      until: frozen?.index ?? writes.end,
+      at: frozen?.index ?? writes.end,
       legs,
       code: 'summary',
       focus: 'client',
@@ -337,7 +337,7 @@ function many(passage: LsmPassage): StepDrafts {
       name: 'Flush',
       caption:
         'Whenever the memtable is full, the store flushes it to a new table in level 0. A narrow stripe is one entry.',
-      until: writes.end,
+      at: writes.end,
       legs,
       code: { name: 'memtableFull', at: frozen },
       focus: 'client',
@@ -346,7 +346,7 @@ function many(passage: LsmPassage): StepDrafts {
     compactions.some((cycle) => cycle.find('client.write')) && {
       name: 'Repeat',
       caption: 'The cycle repeats: writes fill the memtable, and compactions move tables down.',
-      until: passage.end,
+      at: passage.end,
       legs,
       motionMs: 7000,
       code: passage.all('compaction.begin').at(-1),
@@ -394,7 +394,7 @@ function recovery(passage: LsmPassage): StepDrafts {
       name: 'Replay',
       caption: sentence`Recovery rebuilds the memtable by replaying the log, in which ${writesText(memtable.entries)} survived.`,
       from: replayed[0],
-      until: replayed.at(-1),
+      at: replayed.at(-1),
       legs: replayed,
       code: 'replayed',
       focus: partOf(memtable),

@@ -158,10 +158,7 @@ export class Clock implements Driver {
         first < cursor && from < end ? this.#player.stepsOf(action) : [],
       )
       .filter(({ action, at }) => at || !idleTicksOf(run.history.actions[action]))
-      .findLast(({ end, describesMotion }, nth, steps) => {
-        const start = describesMotion ? (steps[nth - 1]?.end ?? 0) : end;
-        return from < end && start <= cursor;
-      });
+      .findLast(({ end }) => from < end && end <= cursor);
     this.remarkOn(step);
   }
 }

@@ -45,8 +45,8 @@ export function narrateLogMap(passage: ClusterPassage): StepDraft[] {
   const steps = [...keys].map(([at, key], nth, all): StepDraft => {
     const step = { ...key, at, isDetail: !played.some((one) => one.at === at) };
     // The copies of the reader's write travel under the sentence that sends them.
-    return at === cause?.step.until
-      ? { ...step, until: all[nth + 1]?.[0].index ?? passage.end }
+    return at === cause?.step.at
+      ? { ...step, code: step.code ?? at, at: all[nth + 1]?.[0].index ?? passage.end }
       : step;
   });
   const told = cause ? [cause.step, ...steps] : steps;
@@ -83,7 +83,7 @@ function causeOf(passage: ClusterPassage): { step: StepDraft; end: number } | un
   const end = (arrival ?? at).index + 1;
   const appended = passage.find('raft.append', ({ index }) => index === end);
   const caption = sentence`The client sends ${requestText(at.event)} to ${letterOf(sent.to)}.`;
-  return { step: { name: 'Send', caption, until: appended ?? end, code: at }, end };
+  return { step: { name: 'Send', caption, at: appended ?? end, code: at }, end };
 }
 
 function requestText({ call, key, value }: Request): Caption {

@@ -18,7 +18,7 @@ export function replayStep(inserts: readonly Recorded<unknown>[]): StepDraft | f
       phrase: 'Each valid record is applied again',
       caption: `Recovery replays ${plural(inserts.length, 'write')} from the log into memory, in order. It applies a record only if its checksum is valid.`,
       legs: inserts,
-      until: inserts.at(-1),
+      at: inserts.at(-1),
       motionMs: Math.min(ENTRY_MS * inserts.length, REPLAY_MS_MAX),
       focus: 'memory',
     }

@@ -7,7 +7,7 @@ import { messages } from '../../../../src/chapters/distribution/messages/scenari
 import { RUN, reload } from '../../../../src/chapters/distribution/replica-lag/scenario.ts';
 import { ANN } from '../../../../src/chapters/distribution/replica-lag/trial.ts';
 import { snapshots } from '../../../../src/chapters/distribution/snapshots/scenario.ts';
-import { timingOf } from '../../../../src/kit/play/pace.ts';
+import { stepMsOf } from '../../../../src/kit/play/pace.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import type { AnyAction, AnyScenario } from '../../../../src/kit/play/scenario.ts';
 import { FRAME_MS, framesOf } from '../frames.ts';
@@ -34,7 +34,7 @@ function checkPresses(scenario: AnyScenario, earlier: readonly AnyAction[] = [])
       expect(name, where).toBeDefined();
       if (!phrase) expect([motionMs, index], where).toEqual([0, count - 1]);
     }
-    const times = steps.map((step) => (step.phrase ? timingOf(step, 1).endMs : 0));
+    const times = steps.map((step) => (step.phrase ? stepMsOf(step) : 0));
     expect(
       times.reduce((sum, one) => sum + one),
       where,

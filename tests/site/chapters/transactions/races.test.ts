@@ -41,13 +41,6 @@ test.each<[RaceId, string, boolean]>([
   },
 );
 
-test('a sentence about a commit appears only after the commit', () => {
-  sentencesAfter(lostUpdateRace, (player) => {
-    player.act({ do: 'overlap' });
-    expect(player.stepsAhead().filter(({ describesMotion }) => describesMotion)).toEqual([]);
-  });
-});
-
 test('a commit resumes the statement that was waiting for it', () => {
   const actions = [begin('Row lock'), ...[1, 0, 1, 1].map(step)];
   expect(

@@ -121,7 +121,7 @@ describe('a phrase', () => {
   const phrased: AnyScenario = {
     ...narrated,
     narrate: ({ entries }) => [
-      { caption: 'The write begins.', phrase: 'Beginning', until: entries[1] },
+      { caption: 'The write begins.', phrase: 'Beginning', at: entries[1] },
       { caption: 'The write ends.', phrase: 'Ending', isContinuous: true, motionMs: 3000 },
     ],
   };

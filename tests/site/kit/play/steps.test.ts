@@ -28,7 +28,7 @@ const narrated: typeof ledger = {
     const last = passage.all('written').at(-1);
     return [
       { caption: `The ledger has ${passage.before.numbers.length} numbers.`, focus: 'count' },
-      last && { caption: 'The writer appends its numbers to the ledger in sequence.', until: last },
+      last && { caption: 'The writer appends its numbers to the ledger in sequence.', at: last },
       { caption: `Now it has ${passage.after.numbers.length}.` },
     ];
   },
@@ -97,7 +97,7 @@ test('Step and Back visit the same steps, including those without events', () =>
 test('Back after a seek visits the other steps that end at the same event', () => {
   const player = new Player({
     ...ledger,
-    narrate: ({ end }) => [{ caption: 'The motion.', until: end }, { caption: 'The result.' }],
+    narrate: ({ end }) => [{ caption: 'The motion.', at: end }, { caption: 'The result.' }],
   });
   player.seek(5);
   player.back();

@@ -55,10 +55,10 @@ export function narrate({
   if (action.do === 'cut') return [lossesIn(after)];
   return PHASES.map(({ endTicks, ...step }, nth) => {
     const startTicks = PHASES[nth - 1]?.endTicks ?? -1;
-    const until = entries.findLast(({ timeTicks }) => timeTicks <= endTicks);
-    if (!until || until.timeTicks <= startTicks) return undefined;
-    const share = (until.timeTicks - startTicks) / (endTicks - startTicks);
-    return { ...step, until, isContinuous: true, motionMs: share * PHASE_MS };
+    const at = entries.findLast(({ timeTicks }) => timeTicks <= endTicks);
+    if (!at || at.timeTicks <= startTicks) return undefined;
+    const share = (at.timeTicks - startTicks) / (endTicks - startTicks);
+    return { ...step, at, isContinuous: true, motionMs: share * PHASE_MS };
   });
 }
 

@@ -92,7 +92,7 @@ function narrate(passage: Passage<ScatteredAction, ScatteredState, ScatteredEven
     return [
       {
         caption: 'The table is sorted by order ID, not by customer, so the query tests every row.',
-        until: passage.end,
+        at: passage.end,
         focus: 'table',
         code: 'choice',
       },
@@ -106,7 +106,7 @@ function narrate(passage: Passage<ScatteredAction, ScatteredState, ScatteredEven
   return [
     built && {
       caption: sentence`The index copies the ${code('customer_id')} of every row, and keeps the copies in sorted order.`,
-      until: built,
+      at: built,
       focus: 'index',
       code: 'build',
     },
@@ -119,7 +119,7 @@ function narrate(passage: Passage<ScatteredAction, ScatteredState, ScatteredEven
     },
     {
       caption: 'Each entry points to its row, so the query looks up only those rows.',
-      until: passage.end,
+      at: passage.end,
       focus: 'found',
       code: 'sql.fetch',
     },

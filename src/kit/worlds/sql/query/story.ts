@@ -184,7 +184,7 @@ export function narrate(passage: QueryPassage): StepDrafts {
   const legs = passage.entries.filter(isLeg);
   return [
     { caption: story.plan, at: passage.find('query.plan'), focus: kinds },
-    built && { caption: story.build!, until: built, legs, focus: 'memory', code: built },
+    built && { caption: story.build!, at: built, legs, focus: 'memory', code: built },
     first,
     ...others.map((step) => ({ ...step, isDetail: true })),
     {
@@ -197,7 +197,7 @@ export function narrate(passage: QueryPassage): StepDrafts {
     story.output !== undefined && {
       caption: story.output,
       from: drained,
-      until: passage.end - 1,
+      at: passage.end - 1,
       legs,
       focus: 'result',
       code: { name: 'query.output', at: passage.find('query.result') },
@@ -222,14 +222,14 @@ function rowSteps(passage: QueryPassage, story: Story): StepDraft[] {
   const reads = passage.all('query.read').filter(({ event }) => event.table === 'orders');
   const end = passage.find('query.drained')?.index ?? passage.end - 1;
   return reads.map((read, position) => {
-    const until = reads[position + 1]?.index ?? end;
+    const at = reads[position + 1]?.index ?? end;
     const [id, customerId, total] = TABLES.orders.rows.find(([id]) => id === read.event.id)!;
-    const own = passage.slice(read.index, until);
+    const own = passage.slice(read.index, at);
     const { before, after } = own;
     const name = customerOf(customerId)[1];
     return {
       caption: story.row({ id, customerId, name, total, before, after }),
-      until,
+      at,
       legs: own.entries.filter(isLeg),
       focus: `orders-${id}`,
       code: own.find(story.code, ({ event }) => event.type !== 'query.pair' || event.isMatch),
