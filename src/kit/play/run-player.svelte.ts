@@ -4,9 +4,9 @@
 //        \----narrate----------> steps --> caption, highlights
 //
 // `cursor` counts events: at 0 nothing has happened, and at n the n-th event is current. All other
-// state is derived, so a seek is one assignment. The caption is that of a step during playback and
-// at the end of a step. Anywhere else, it is that of the current event. A step's phrase covers both
-// while playback runs, and while the player rests inside that step.
+// state is derived, so a seek is one assignment. During playback, and while the player rests inside
+// a step, the caption is that step's phrase. At the end of a step, it is the sentence, and anywhere
+// else it describes the current event.
 
 import { Fold, type Recorded } from '../engine.ts';
 import { markOf } from '../events/marks.ts';
@@ -129,6 +129,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   readonly #caption = $derived.by(
     () =>
       this.#motion?.cover ??
+      this.#motion?.step.caption ??
       this.#remark?.caption ??
       this.#restingPhrase ??
       (this.#isPrompting ? this.#prompt : this.#step?.caption) ??
@@ -376,8 +377,10 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   /** Completes the step in motion, and reports whether that has brought its sentence into view. */
   finishStep(): boolean {
     const motion = this.#motion;
-    if (motion) this.showStep(motion.step);
-    return motion?.cover !== undefined;
+    if (!motion) return false;
+    const isUnseen = this.playing && (motion.cover !== undefined || motion.step !== this.#narrated);
+    this.showStep(motion.step);
+    return isUnseen;
   }
   /** Plays one step from the current position, and pauses. */
   playStep(step: Step | undefined): void {
@@ -415,12 +418,12 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
   }
   override pause(): void {
     const driver = this.#driver;
-    const step = this.#motion?.step;
+    const step = this.#motion && this.#step;
     super.pause();
     this.#stepsLeft = Infinity;
     this.#motion = this.#driver = this.#brief = undefined;
-    // The sentence is not true yet.
-    if (step && !step.isContinuous && this.#cursor < step.end) this.narrate('cursor');
+    // Without a phrase, the current event's caption replaces a sentence that is not true yet.
+    if (step && !step.phrase && !this.#partway && this.#cursor < step.end) this.narrate('cursor');
     driver?.stop();
   }
 
@@ -662,7 +665,6 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     const fitted = this.isStill ? { ...manner, motionMs: 0 } : manner;
     const motion = new Motion(this.scenario, this.#run, step, from, fitted, ticks);
     motion.elapsedMs = resumed * motion.motionMs;
-    this.narrate(step);
     this.#motion = motion;
     this.#followsDetail = false;
     this.#clockTicks = motion.nowTicks;
@@ -685,6 +687,7 @@ export abstract class RunPlayer<W, A extends AnyAction, S, E extends AnyEvent> e
     this.#clockTicks = motion.nowTicks;
     this.#partway = isPartway ? { step, progress: motion.stepProgress } : undefined;
     this.moveTo(motion.dueFrom(this.#cursor), !motion.isInVirtualTime);
+    this.narrate(step);
     if (progress < 1) return;
     const next = this.playing && this.#stepsLeft > 0 ? this.#narration.after(step) : undefined;
     if ((next || (motion.cover && !isBrief)) && motion.elapsedMs < motion.endMs) return;

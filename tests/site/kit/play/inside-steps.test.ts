@@ -29,8 +29,8 @@ function pauseAfter(player: AnyPlayer, ms: number): void {
 }
 
 describe('inside a step', () => {
-  test.each(['at', 'until'] as const)('with `%s`, a pause or a drag shows the phrase', (kind) => {
-    const player = playing(({ end }) => [{ caption: 'result', phrase: 'phrase', [kind]: end }]);
+  test('a pause or a drag shows the phrase', () => {
+    const player = playing(({ end }) => [{ caption: 'result', phrase: 'phrase', at: end }]);
     pauseAfter(player, 500);
     expect(textOf(player)).toBe('phrase');
     player.seek(player.length - 1);
@@ -51,13 +51,13 @@ describe('inside a step', () => {
     expect(textOf(player)).toBe('result');
   });
 
-  test('without a phrase, a pause replaces the previous sentence with the event’s', () => {
+  test('without a phrase, a pause replaces the sentence with the event’s', () => {
     const player = playing(({ entries }) => [
       { caption: 'one', at: entries[0] },
       { caption: 'all' },
     ]);
-    watch(player, 2600);
-    expect([textOf(player), player.cursor > player.step!.end]).toEqual(['one', true]);
+    watch(player, 2200);
+    expect([textOf(player), player.cursor < player.length]).toEqual(['all', true]);
     player.pause();
     expect(player.caption).toEqual(player.captionAt(player.cursor));
   });

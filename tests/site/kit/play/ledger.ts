@@ -85,7 +85,7 @@ export const ledger: Scenario<Ledger, LedgerAction, LedgerState, LedgerEvent> = 
     return state;
   },
   opening: ['An empty ledger.'],
-  narrate: ({ action }) => [{ caption: `The action is ${action.do}.` }],
+  narrate: ({ action }) => [{ caption: `The action is ${action.do}.`, motionMs: 300 }],
   events: { begin: () => 'begin', written: () => 'written', end: () => 'end' },
   label: (action) => (action.do === 'write' ? `write ${action.count}` : action.do),
   buttons: (state) => [

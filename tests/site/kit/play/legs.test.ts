@@ -12,7 +12,7 @@ function pressed() {
     ...narrated,
     narrate: ({ entries }) => [
       { caption: 'detail', at: entries[0], legs: entries, isDetail: true },
-      { caption: 'all', legs: entries, motionMs: 500 * entries.length },
+      { caption: 'all', phrase: 'moving', legs: entries, motionMs: 500 * entries.length },
     ],
   });
   player.seek(player.length);

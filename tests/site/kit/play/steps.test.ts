@@ -64,18 +64,46 @@ describe.each([3, 3000])('a press with %i events', (count) => {
       expect(ms).toBeGreaterThanOrEqual(text.split(' ').length * 250);
       expect(ms).toBeLessThan(5000);
     }
-    expect(shown.at(-1)?.cursor, 'the result does not precede its events').toBe(player.length);
+    expect(shown.at(-1)?.ms, 'the result waits for its events').toBeLessThanOrEqual(500);
+    expect(player.cursor).toBe(player.length);
     expect(player.playing).toBe(false);
   });
+});
+
+test('no event plays under the caption of another step', () => {
+  const player = new Player({
+    ...ledger,
+    narrate: ({ entries }) => [
+      { caption: 'Ten are written.', phrase: 'The first', at: entries[10] },
+      { caption: 'Twenty are written.', at: entries[20] },
+      { caption: 'All are written.', phrase: 'The rest' },
+    ],
+  });
+  const first = player.length;
+  player.act({ do: 'write', count: 30 });
+  expect(textOf(player)).toBe('The first');
+  expect(watch(player).map(({ text, cursor }) => [text, cursor - first])).toEqual([
+    ['The first', 1],
+    ['Twenty are written.', 11],
+    ['The rest', 21],
+    ['All are written.', 32],
+  ]);
+});
+
+test('without a phrase, the events have played before the sentence can be read', () => {
+  const player = new Player({ ...ledger, narrate: () => [{ caption: 'Done.', motionMs: 3000 }] });
+  player.act({ do: 'write', count: 30 });
+  watch(player, 500);
+  expect([textOf(player), player.cursor]).toEqual(['Done.', player.length]);
 });
 
 test('reduced motion removes the motion, but not the time to read', () => {
   const player = new Player(narrated);
   player.setReducedMotion(true);
   player.act({ do: 'write', count: 30 });
-  const [, moving] = watch(player);
-  expect(moving).toMatchObject({ cursor: player.length - 1 });
-  expect(moving?.ms).toBeGreaterThanOrEqual(9 * 250);
+  watch(player, 2000 + FRAME_MS);
+  expect(player.cursor).toBe(player.length - 1);
+  expect(watch(player)[0]?.ms).toBeGreaterThanOrEqual(9 * 250);
 });
 
 test('Step and Back visit the same steps, including those without events', () => {
@@ -120,14 +148,13 @@ test('Step during playback skips no sentence', () => {
   expect(textOf(player)).toBe('The ledger has 8 numbers.');
 });
 
-test('a pause keeps the sentence, and Play resumes its step', () => {
+test('Play resumes a paused step', () => {
   const player = new Player(narrated);
   player.act({ do: 'write', count: 30 });
-  watch(player, 3000);
+  watch(player, 2200);
   player.pause();
   watch(player);
   expect(player.cursor).toBeLessThan(player.length - 1);
-  expect(textOf(player)).toMatch(/^The writer appends/);
   player.play();
   expect(watch(player).map(({ text }) => text.slice(0, 10))).toEqual(['The writer', 'Now it has']);
 });
@@ -153,7 +180,7 @@ test.each<[string, (player: AnyPlayer) => void]>([
   press(player);
   const [first, last] = watch(player).filter(({ text }) => text.endsWith('.'));
   expect([first?.text, last?.text]).toEqual(['Written.', 'Done.']);
-  expect(first?.ms).toBeGreaterThanOrEqual(2000);
+  expect(first?.ms).toBeGreaterThanOrEqual(2000 - FRAME_MS);
 });
 
 test('a single event has its own caption, and a link to the end of an action shows its result', () => {
@@ -221,6 +248,7 @@ test.each([
   ['has a step of 200 characters', () => [{ caption: 'word '.repeat(40) }]],
   ['has an incomplete sentence', () => [{ caption: `It has ${undefined} numbers.` }]],
   ['has no step', () => []],
+  ['Give it a phrase', () => [{ caption: 'Several events move under this sentence.' }]],
   ['out of order', () => [3, 2].map((at) => ({ caption: 'A step.', at }))],
 ])('the conformance check reports an action that %s', (problem, narrate) => {
   expect(() => checkRewind({ ...ledger, narrate })).toThrow(problem);

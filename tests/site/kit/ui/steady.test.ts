@@ -37,7 +37,7 @@ test('a pause keeps the value', () => {
   void count.value;
   player.act(write(30));
   void count.value;
-  watch(player, 3000);
+  watch(player, 2200);
   expect(after(() => player.pause())).toBe(3);
   expect(player.state.numbers.length).toBeGreaterThan(3);
   expect(after(() => player.play())).toBe(33);
