@@ -3,6 +3,7 @@
 
 import type { Recorded } from '../../kit/engine.ts';
 import type { Descriptions } from '../../kit/events/description.ts';
+import { GLANCE_MS } from '../../kit/play/pace.ts';
 import { keySteps, type Passage, type StepDraft, type StepDrafts } from '../../kit/play/steps.ts';
 import { listText } from '../../kit/ui/format.ts';
 import type { Request } from './audit.ts';
@@ -45,6 +46,9 @@ type WeightedStep = StepDraft & { readonly weight: number };
 
 /** A stage at which the clock may stop outweighs the other events of a move. */
 const STAGE = 3;
+/** The reader needs such an event's sentence to choose a move, so no phrase replaces it. */
+const SETBACK = { weight: 2, motionMs: GLANCE_MS };
+export const CHECKING = 'Bob checks the balances';
 
 const namesOf = (nodes: readonly number[]): string => listText([...new Set(nodes)].map(nameOf));
 
@@ -73,7 +77,7 @@ export function narrateMove(passage: BankPassage, special?: StepDraft): StepDraf
   const { action: move, before, after } = passage;
   const [first, ...repeats] = checksIn(passage);
   const stepAt = (entry: Entry): WeightedStep | undefined => {
-    if (entry === special?.at) return { ...special, weight: STAGE + 1 };
+    if (entry === special?.at) return { ...special, ...SETBACK, weight: STAGE + 1 };
     if (entry === first && repeats.length > 0) return missStep(passage.stateAfter(entry));
     return repeats.slice(0, -1).includes(entry) ? undefined : eventStep(entry, passage);
   };
@@ -86,7 +90,7 @@ export function narrateMove(passage: BankPassage, special?: StepDraft): StepDraf
   }
   // If the clock stopped at a stage, the step for that stage is the result.
   const isAtStage = passage.all('bank.pause').at(-1)?.event.isAtStage;
-  return [...steps, !isAtStage && { ...statusStep(after), code: 'summary' }];
+  return [...steps, !isAtStage && { ...statusStep(after), code: 'summary', phrase: 'Time passes' }];
 }
 
 /** Returns the events in which a check of the balances ends. */
@@ -97,45 +101,52 @@ export function checksIn(passage: BankPassage): Entry[] {
 /** The step for a check that Bob repeats. */
 function missStep({ replica }: BankState): WeightedStep {
   const caption = `Bob’s laptop picks either replica, and it got ${nameOf(replica)}, which is intact. Bob checks again.`;
-  return { weight: STAGE, caption, focus: partOf(replica) };
+  return { ...SETBACK, weight: STAGE, caption, focus: partOf(replica) };
 }
 
 /** Returns the step for a notable event. */
 function eventStep(entry: Entry, passage: BankPassage): WeightedStep | undefined {
-  const text = serverText(entry, passage);
-  if (text === undefined) return requestStep(entry, passage);
-  return {
-    weight: entry.event.type === 'raft.role' ? 1 : 2,
-    caption: text,
-    focus: partOf(entry.node),
-  };
+  const caption = serverText(entry, passage);
+  if (caption === undefined) return requestStep(entry, passage);
+  const { event, node } = entry;
+  const step = { ...SETBACK, caption, focus: partOf(node) };
+  if (event.type !== 'raft.role') return step;
+  const isElected = event.role === 'leader';
+  if (isElected && missingText(node, passage.stateAfter(entry))) return { ...step, weight: 1 };
+  const phrase = isElected
+    ? 'An election needs a majority'
+    : `${nameOf(node)} still acts as the leader`;
+  return { weight: 1, caption, phrase, focus: step.focus };
 }
 
 function requestStep(entry: Entry, passage: BankPassage): WeightedStep | undefined {
   const { event, node } = entry;
-  const described = (weight: number, subject = node): WeightedStep => ({
-    weight,
+  const described = (subject = node) => ({
     caption: passage.describe(entry),
     focus: partOf(subject),
   });
+  const stage = (phrase: string) => ({ ...described(), weight: STAGE, phrase });
   switch (event.type) {
     case 'bank.commit':
-      return event.isRetry ? undefined : described(STAGE);
+      return event.isRetry ? undefined : stage(`${nameOf(node)} prepares its commit`);
     case 'bank.decision':
-      return described(event.isConfirmed ? STAGE : 2);
+      return event.isConfirmed
+        ? stage('The commit awaits the leader’s decision')
+        : { ...described(), ...SETBACK };
     case 'bank.drop':
-      return described(2, laptopOf(event.payer));
+      return { ...described(laptopOf(event.payer)), ...SETBACK };
     case 'transaction.version': {
       const state = passage.stateAfter(entry);
       const coordinator = state.contacts[node] ?? 0;
       if (node !== laptopOf(BOB) || !isDeposed(state, coordinator)) return undefined;
       const caption = `Bob asks ${nameOf(coordinator)}, which does not know that it has been replaced. It sends him to the newest version that it knows.`;
-      return { weight: 2, caption, focus: partOf(coordinator) };
+      return { ...SETBACK, caption, focus: partOf(coordinator) };
     }
     case 'transaction.end': {
       if (event.outcome === 'conflict') return undefined;
       const caption = resultText(accountOf(node), passage.stateAfter(entry));
-      return { weight: STAGE, caption, focus: partOf(node) };
+      const phrase = node === laptopOf(BOB) ? CHECKING : `${nameOf(node)} waits for a response`;
+      return { weight: STAGE, caption, phrase, focus: partOf(node) };
     }
     default:
       return undefined;

@@ -1,12 +1,10 @@
 // Narrates a move in one short step, for the replay of a win. The full narration (story.ts) teaches
 // a reader who must choose the next move, and is too slow for one who only watches.
 
+import { GLANCE_MS } from '../../kit/play/pace.ts';
 import type { StepDrafts } from '../../kit/play/steps.ts';
 import { accountOf, BOB, isFault, MOVES, nameOf, ownerOf, partOf, transferOf } from './moves.ts';
 import { type BankPassage, checksIn, type Entry, narrateMove } from './story.ts';
-
-/** The time in which the events of a move play. */
-const MOTION_MS = 700;
 
 export function summarizeMove(passage: BankPassage): StepDrafts {
   const { action: move, before, after } = passage;
@@ -19,12 +17,12 @@ export function summarizeMove(passage: BankPassage): StepDrafts {
   const check = checksIn(passage).at(-1);
   if (after.findings.length > before.findings.length) {
     const verdict = narrateMove(passage).find((step) => step && step.at === check);
-    return [verdict && { ...verdict, motionMs: MOTION_MS }];
+    return [verdict && { ...verdict, phrase: undefined, motionMs: GLANCE_MS }];
   }
   const last = passage.entries.findLast((entry) => stageText(entry, passage));
   const caption = (last && stageText(last, passage)) ?? 'Time passes.';
   return [
-    { caption, focus: last && partOf(last.node), motionMs: MOTION_MS, code: last ?? 'summary' },
+    { caption, focus: last && partOf(last.node), motionMs: GLANCE_MS, code: last ?? 'summary' },
   ];
 }
 

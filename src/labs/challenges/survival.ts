@@ -22,7 +22,7 @@ import {
   transferOf,
 } from './moves.ts';
 import { type BankState, findingOf, hasMajority, holdersOf, isDown, leadersIn } from './state.ts';
-import { type BankPassage, checksIn, type Entry } from './story.ts';
+import { type BankPassage, CHECKING, checksIn, type Entry } from './story.ts';
 
 type EntryOf<T> = Recorded<Extract<BankEvent, { type: T }>>;
 
@@ -64,12 +64,12 @@ export function withVerdict(
   if (finding) {
     const caption = `${anomalyText(finding)} That is an error, but the goal asks for a different one.`;
     const others = steps.filter((step) => !step || step.at !== end);
-    return [...others, { caption, focus: partOf(laptopOf(BOB)), code: end }];
+    return [...others, { caption, phrase: CHECKING, focus: partOf(laptopOf(BOB)), code: end }];
   }
   const attempt = { state, check, stateBefore: (entry: Entry) => passage.stateBefore(entry) };
   const [text, nodes, verdict = 'The bank survived'] = REASONS[safeguard](attempt);
   const reason = { caption: `${verdict}: ${text}.`, focus: nodes.map(partOf), code: 'summary' };
-  return [...steps.filter(Boolean), reason].slice(-STEPS_MAX);
+  return [...steps.filter(Boolean), { ...reason, motionMs: 0 }].slice(-STEPS_MAX);
 }
 
 const REASONS: Readonly<Record<Safeguard, (attempt: Attempt) => Reason>> = {

@@ -2,6 +2,7 @@
 
 import type { Recorded } from '../../kit/engine.ts';
 import { captionText } from '../../kit/play/caption.ts';
+import { GLANCE_MS } from '../../kit/play/pace.ts';
 import { type Passage, STEPS_MAX, type StepDraft } from '../../kit/play/steps.ts';
 import { grouped, listText } from '../../kit/ui/format.ts';
 import { counted, durationText } from './counted.ts';
@@ -42,9 +43,10 @@ function trialSteps(passage: LabPassage, last: Recorded<LabEvent>): Draft[] {
   return [
     build && {
       caption: 'The client builds the index, and then runs the statement again.',
+      phrase: 'The client builds the index',
       at: build,
     },
-    eventStep(passage, last),
+    movingStep(passage, last, 'The statement runs again'),
   ];
 }
 
@@ -54,7 +56,11 @@ function isNotable({ event }: Recorded<LabEvent>): boolean {
 
 function eventStep(passage: LabPassage, at: Recorded<LabEvent>): StepDraft {
   const focus = 'server' in at.event ? `node-${at.event.server}` : 'statement';
-  return { caption: passage.describe(at), at, focus };
+  return { caption: passage.describe(at), at, focus, motionMs: GLANCE_MS };
+}
+
+function movingStep(passage: LabPassage, at: Recorded<LabEvent>, phrase: string): StepDraft {
+  return { caption: passage.describe(at), phrase, at, focus: 'statement' };
 }
 
 function statementSteps(passage: LabPassage): Draft[] {
@@ -66,13 +72,16 @@ function statementSteps(passage: LabPassage): Draft[] {
     .filter(({ event }) => event.purpose === 'backfill index');
   const index = batches.at(-1)?.event.strips.find(({ kind }) => kind === 'unfinished index')?.name;
   if (index === undefined || statement.outcome?.failure) {
-    const commit = passage.all('lab.commit').at(-1);
+    const commits = passage.all('lab.commit');
+    const commit = commits.at(-1);
+    const committed =
+      commit &&
+      (commits.length > 2
+        ? movingStep(passage, commit, 'The client commits one batch after another')
+        : eventStep(passage, commit));
     const middle = crash
       ? [eventStep(passage, crash)]
-      : [
-          readStep(passage, statement),
-          commit && { ...eventStep(passage, commit), focus: 'servers' },
-        ];
+      : [readStep(passage, statement), committed && { ...committed, focus: 'servers' }];
     return [...middle, result];
   }
 
@@ -83,12 +92,13 @@ function statementSteps(passage: LabPassage): Draft[] {
   const election = passage.entries.find(({ event }) => event.type === 'lab.leader');
   const copying = {
     caption: 'The build copies the rows into the index, one batch in each transaction.',
+    phrase: 'Each transaction copies one batch of rows',
     at: crash?.index ?? batches.at(-1),
     focus,
   };
   const total = `The index is complete, with ${entriesAt(last)}.`;
   if (!crash || !election || election.index < crash.index)
-    return [copying, { caption: total, focus }];
+    return [copying, { caption: total, focus, motionMs: GLANCE_MS }];
   const stall = durationText(election.event.nowMs - crash.event.nowMs);
   return [
     copying,
@@ -103,6 +113,7 @@ function statementSteps(passage: LabPassage): Draft[] {
     },
     {
       caption: 'The client finds the new leader, and the build resumes from its saved position.',
+      phrase: 'The build resumes from its saved position',
       at: Math.max(last.index, election.index + 1),
       focus,
     },
@@ -131,10 +142,13 @@ function readStep(passage: LabPassage, { reads, keysRead }: StatementState): Dra
     caption = `The client scans the whole ${whole.kind} ${whole.name}, and fetches all ${grouped(whole.keyCount)} keys ${route}.`;
   else if (index && table)
     caption = `The client reads entries of ${index.name}, and looks up only the rows that they point to.`;
+  const motionMs = Math.min(keysRead * MOTION_MS_PER_KEY, MOTION_MS_MAX);
+  const phrase = whole ? `The client scans the whole ${whole.kind}` : `The keys arrive ${route}`;
   return {
     caption,
+    phrase: motionMs > GLANCE_MS ? phrase : undefined,
     at: last,
     focus: reads.map(({ strip }) => `strip-${strip}`),
-    motionMs: Math.min(keysRead * MOTION_MS_PER_KEY, MOTION_MS_MAX),
+    motionMs,
   };
 }

@@ -208,10 +208,14 @@ export function narrate(passage: LabPassage): StepDrafts {
   const steps = passage.entries.map(stepAt);
   const stores = passage.all('lab.store').map(({ event }) => event);
   const version = stores[0]?.versions[0]?.version;
-  if (!hasCrash || version === undefined) return steps;
+  const last = steps.at(-1);
+  if (!last || !passage.find('lab.append')) return steps;
+  if (!hasCrash || version === undefined)
+    return steps.with(-1, { ...last, phrase: 'The commit passes through the log' });
   const servers = listText(stores.map(({ server }) => letterOf(server)).sort());
   return steps.with(-1, {
     caption: `Despite the crash and the repeated request, the transaction has taken effect once: at version ${version}, on ${servers}.`,
+    phrase: 'The storage servers apply the log',
     focus: `version-${version}`,
     code: 'lab.store',
   });

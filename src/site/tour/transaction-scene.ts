@@ -32,7 +32,14 @@ export function competeForWrite({ key, value }: Write): Scene {
     if (passage.action.do !== 'commit') return [{ caption: prompt }];
     if (passage.action.client === 'Bob') {
       const caption = sentence`Bob’s update would bring ${word(key)} back. But the key has changed since he read it, inside his band, so the coordinators abort his transaction, and he must retry.`;
-      return [{ name: 'Validate', caption, focus: `entry-${version}` }];
+      return [
+        {
+          name: 'Validate',
+          caption,
+          phrase: 'Bob’s commit enters the log',
+          focus: `entry-${version}`,
+        },
+      ];
     }
     return [
       {
@@ -45,6 +52,7 @@ export function competeForWrite({ key, value }: Write): Scene {
       {
         name: 'Apply',
         caption: `The storage servers, S1 and S2, apply the delete and the put at version ${version}, the entry’s place in the log. A transaction’s writes survive together or not at all.`,
+        phrase: 'Each server applies its part',
         focus: `version-${version}`,
       },
     ];

@@ -36,8 +36,12 @@ export const firstFlush = defineScenario<Store, Action, State>({
 
   prompt: 'The memtable holds two keys. Flush it, or put another key first.',
   narrate: (passage) => [
-    passage.stepAt('memtable.insert', 'memory'),
-    passage.stepAt('store.flush.begin', 'memory'),
+    passage.action.do === 'put' && {
+      caption: `The memtable now holds ${passage.after.memory.length} of the keys.`,
+      motionMs: 0,
+      code: passage.find('memtable.insert'),
+      focus: 'memory',
+    },
     passage.action.do === 'flush' && {
       caption: 'The keys are now in a table on disk, so the store drops them from memory.',
       phrase: 'The flush copies the keys to disk',
