@@ -11,7 +11,7 @@ import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
 import { scenarios as challenges } from '../../../src/labs/challenges/all-scenarios.ts';
 import { transactionLab } from '../../../src/labs/transactions/scenario.ts';
 import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
-import { allChapters, conclusion } from '../../../src/site/contents.ts';
+import { allChapters } from '../../../src/site/contents.ts';
 import { pageOf, quotationsIn } from '../pages/listings.ts';
 import { checkStepCode } from './step-code.ts';
 
@@ -21,12 +21,25 @@ const SCENARIO_IDS: Record<string, string> = {
   'distribution/replica-lag': 'replica-lag',
 };
 
-/** Returns the scenario that the page's first interactive component imports. */
-async function openingScenario(slug: string): Promise<AnyScenario> {
+/** Returns the path of the page's first interactive component. */
+function openingComponent(slug: string): string {
   const page = pageOf(slug);
   const name = /^<(\w+)[^>]*\sclient:/m.exec(page)![1];
-  const file = new RegExp(`^import ${name} from '#src/(.+)'`, 'm').exec(page)![1]!;
-  const component = resolve('src', file);
+  return resolve('src', new RegExp(`^import ${name} from '#src/(.+)'`, 'm').exec(page)![1]!);
+}
+
+/** Reports whether the component, or one beside it that it imports, passes `hasCode={false}`. */
+function omitsCode(component: string): boolean {
+  const source = readFileSync(component, 'utf8');
+  const parts = [...source.matchAll(/from '(\.\/.+\.svelte)'/g)];
+  return (
+    source.includes('hasCode={false}') ||
+    parts.some(([, path]) => omitsCode(resolve(dirname(component), path!)))
+  );
+}
+
+async function openingScenario(slug: string): Promise<AnyScenario> {
+  const component = openingComponent(slug);
   const imports = readFileSync(component, 'utf8').matchAll(
     /import {([^}]+)} from '(.*scenario\.ts)'/g,
   );
@@ -40,10 +53,7 @@ async function openingScenario(slug: string): Promise<AnyScenario> {
   return matching[0]!;
 }
 
-/** The figures of these chapters run SQLite or PostgreSQL, so they have no Code button. */
-const WITHOUT_CODE = ['tree/pages', 'tree/page-recovery', 'sql/vacuum', conclusion.slug];
-
-for (const { slug } of allChapters.filter((one) => !WITHOUT_CODE.includes(one.slug)))
+for (const { slug } of allChapters.filter((one) => !omitsCode(openingComponent(one.slug))))
   test(`${slug}: each step names its code, and one shows the editable listing`, async () => {
     const shown = await checkStepCode(slug, await openingScenario(slug));
     expect(shown).not.toEqual([]);
