@@ -42,7 +42,7 @@ const RUNS = {
     'sql/vacuum#heap-page',
     ...presses('update', 'begin', 'update-many', 'vacuum'),
   ),
-  growingLog: after('transactions/mvcc#wal-growth', ...presses('write', 'open', 'write', 'write')),
+  growingLog: after('transactions/mvcc#bloat', ...presses('round', 'round', 'open', 'round')),
 
   doubleCharge: {
     ...after('challenges/double-payment#break-double-payment', ...LOST_RESPONSE),

@@ -14,13 +14,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync, type DatabaseSyncOptions } from 'node:sqlite';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import {
-  CHECKPOINT_PAGES,
-  COMMITS_PER_PRESS,
-  EMPTY_LOG,
-  logAfter,
-} from '../../src/chapters/transactions/mvcc/sqlite-log.ts';
-import { Random } from '../../src/kit/engine.ts';
 
 const SQLITE_BUSY = 5;
 const SQLITE_BUSY_SNAPSHOT = 517;
@@ -236,23 +229,20 @@ test('symptoms: the WAL shrinks only after its reader ends, by TRUNCATE or a siz
   expect(sizeOf('db-wal')).toBe(0);
 });
 
-test('transactions/mvcc: the model of the WAL has the size of the real file', () => {
-  db.exec(`INSERT INTO t VALUES (0); PRAGMA journal_mode = WAL; PRAGMA synchronous = OFF;
-    PRAGMA wal_autocheckpoint = ${CHECKPOINT_PAGES}; ${COUNT}`);
-  const reader = open();
-  const frameBytes = 24 + Number(value(db, 'PRAGMA page_size'));
-  const commands = {
-    write: () => db.exec('UPDATE t SET text = text + 1;'.repeat(COMMITS_PER_PRESS)),
-    open: () => reader.isTransaction || reader.exec(`BEGIN; ${COUNT}`),
-    close: () => reader.isTransaction && reader.exec('COMMIT'),
-    truncate: () => db.exec('PRAGMA wal_checkpoint(TRUNCATE)'),
+test('transactions/mvcc: the WAL stays near 4 MB without a reader, and keeps its size after one', () => {
+  db.exec('INSERT INTO t VALUES (0); PRAGMA journal_mode = WAL; PRAGMA synchronous = OFF');
+  const walBytesAfter = (commits: number) => {
+    db.exec('UPDATE t SET text = text + 1;'.repeat(commits));
+    return sizeOf('db-wal');
   };
-  const random = new Random(1);
-  let log = EMPTY_LOG;
-  for (let i = 0; i < 1000; i++) {
-    const command = random.pick(['write', 'write', 'open', 'close', 'truncate'] as const);
-    commands[command]();
-    log = logAfter(log, command);
-    expect(Math.floor(sizeOf('db-wal') / frameBytes), `command ${i}`).toBe(log.pages);
-  }
+  expect(value(db, 'PRAGMA wal_autocheckpoint')).toBe(1000);
+  expect(Math.round(walBytesAfter(2500) / 1e6)).toBe(4);
+  const reader = open();
+  reader.exec(`BEGIN; ${COUNT}`);
+  const grownBytes = walBytesAfter(2000);
+  expect(grownBytes).toBeGreaterThan(10e6);
+  reader.exec('COMMIT');
+  const closedBytes = walBytesAfter(1);
+  expect(closedBytes).toBeGreaterThan(grownBytes);
+  expect(walBytesAfter(2000)).toBe(closedBytes);
 });

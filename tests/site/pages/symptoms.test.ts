@@ -42,7 +42,7 @@ test('every link opens on the cause', { tags: 'extended' }, async () => {
       "syncPerWrite in durability/group-commit: Committed separately, 24 rows wait for 24 syncs and take 48.0 ms. Together, they need 1 sync and 2.0 ms.",
       "unshrunkFile in sql/vacuum: VACUUM removes 900 dead versions, but the file still has 125 pages, because its last page is in use.",
       "oldVersions in sql/vacuum: VACUUM removes 0 dead versions and has to keep 1,000, because they were replaced after the open transaction 668 started.",
-      "growingLog in transactions/mvcc: No checkpoint can pass the reader, so the log cannot restart, and the file grows to 14 pages.",
+      "growingLog in transactions/mvcc: The open reader makes FerrisDB keep 32 versions instead of 16. PostgreSQL’s rule keeps 80, and more after every round.",
       "doubleCharge in challenges/double-payment: Leader A treats the retry as a new commit, which conflicts with the first. The laptop runs the whole transfer again.",
       "lostUpdate in transactions/races: Both transactions committed, but the credit is 130 instead of 150. Ann’s 20 was overwritten.",
       "duplicate in transactions/races: Both checks ran before either commit, so 2 users are now named crab.",
