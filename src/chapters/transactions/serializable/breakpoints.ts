@@ -35,5 +35,11 @@ export default {
       labeled('key written', `${textOf('commit.writes')}.match(/room .{5}/)[0]`),
     ],
   },
+  'client.leave': {
+    path: 'engine/txn/store-transaction.ts',
+    symbol: 'StoreTransaction.commit',
+    line: 'writes.count === 0',
+    values: ['writes.count'],
+  },
   'client.ask': { ...VALIDATE, line: 'someRead(', isNext: true, values: [ranges('reads')] },
 } satisfies Breakpoints;

@@ -9,36 +9,38 @@ export const HOURS: readonly number[] = [9, 10, 11, 12, 13, 14, 15, 16];
 export const BOOKED_HOUR = 14;
 /** The hour that the figure's transaction books. */
 export const WANTED_HOUR = 10;
+/** The transaction books only if it finds no booking before this hour. */
+export const NOON = 12;
 
 export const clock = (hour: number): string => `${hour}:00`;
 export const keyOf = (hour: number): string => `room ${clock(hour).padStart(5, '0')}`;
 
 const range = (from: number, to: number) => ({ gte: utf8(keyOf(from)), lt: utf8(keyOf(to)) });
 
-type Read = (tx: StoreTransaction) => number;
+type Read = (tx: StoreTransaction) => number[];
 
 /** An empty value marks a vacancy, and is not a booking. */
-const count = (entries: ReturnType<StoreTransaction['scan']>): number =>
-  [...entries].filter(([, value]) => value.length > 0).length;
-const get = (tx: StoreTransaction, ...hours: number[]): number =>
-  hours.filter((hour) => tx.get(utf8(keyOf(hour)))?.length).length;
+const scan = (tx: StoreTransaction, bounds: Parameters<StoreTransaction['scan']>[0]): number[] =>
+  [...tx.scan(bounds)].filter(([, value]) => value.length > 0).map(([key]) => hourAt(key));
+const get = (tx: StoreTransaction, ...hours: number[]): number[] =>
+  hours.filter((hour) => tx.get(utf8(keyOf(hour)))?.length);
 
-/** Each function reads through the transaction and returns the number of bookings found. */
+/** Each function reads through the transaction and returns the hours that it finds booked. */
 const MENU_READS = {
-  nothing: () => 0,
+  nothing: () => [],
   'get 10:00': (tx) => get(tx, WANTED_HOUR),
-  'scan 9:00 to 12:00': (tx) => count(tx.scan(range(9, 12))),
-  'scan to the first booking': (tx) => count(tx.scan({ ...range(9, 17), limit: 1 })),
-  'scan the whole day': (tx) => count(tx.scan(range(9, 17))),
+  'scan 9:00 to 12:00': (tx) => scan(tx, range(9, NOON)),
+  'scan to the first booking': (tx) => scan(tx, { ...range(9, 17), limit: 1 }),
+  'scan the whole day': (tx) => scan(tx, range(9, 17)),
 } as const satisfies Readonly<Record<string, Read>>;
 
 /** The reads of the figure's menu, and those that only the trial uses. */
 export const READS = {
   ...MENU_READS,
   'get 9:00, 10:00 and 11:00': (tx) => get(tx, 9, 10, 11),
-  'get 10:00, scan the afternoon': (tx) => get(tx, 10) + count(tx.scan(range(12, 17))),
-  'get 14:00, scan 9:00 to 11:00': (tx) => get(tx, 14) + count(tx.scan(range(9, 11))),
-  'scan from 10:00 onward': (tx) => count(tx.scan({ gte: utf8(keyOf(10)) })),
+  'get 10:00, scan the afternoon': (tx) => [...get(tx, 10), ...scan(tx, range(12, 17))],
+  'get 14:00, scan 9:00 to 11:00': (tx) => [...get(tx, 14), ...scan(tx, range(9, 11))],
+  'scan from 10:00 onward': (tx) => scan(tx, { gte: utf8(keyOf(10)) }),
 } as const satisfies Readonly<Record<string, Read>>;
 
 export type ReadName = keyof typeof READS;
@@ -49,6 +51,10 @@ export const ALL_READ_NAMES = Object.keys(READS) as ReadName[];
 export interface HourSpan {
   readonly from: number;
   readonly to: number;
+}
+
+export function covers(spans: readonly HourSpan[], hour: number): boolean {
+  return spans.some(({ from, to }) => from <= hour && hour < to);
 }
 
 export function spanText({ from, to }: HourSpan): string {

@@ -80,10 +80,10 @@ function doubleBooking(
 }
 
 function needlessAbort(
-  { others }: ValidationState,
+  { booked }: ValidationState,
   { event, index }: Recorded<ValidationEvent>,
 ): Failure | undefined {
-  if (event.type !== 'transaction.conflict' || others.length > 0) return undefined;
+  if (event.type !== 'transaction.conflict' || booked.length > 0) return undefined;
   const rule = 'Validation reports a conflict, although nothing has been written since Ann began.';
   const harm = `Ann can’t book ${clock(WANTED_HOUR)}, even though she is the only user of the calendar.`;
   return {
@@ -92,7 +92,7 @@ function needlessAbort(
   };
 }
 
-/** Returns the bookings in commit order. The earlier booking conflicts with none, and is omitted. */
+/** Returns the bookings in commit order. Earlier bookings conflict with none, and are omitted. */
 function recordsOf({ spans, others }: ValidationState): TransactionRecord[] {
   const write = (hour: number, value: string) =>
     ({ do: 'write', key: keyOf(hour), value }) as const;

@@ -1,10 +1,5 @@
-// The world of the validation figure: one transaction reads a calendar and books an hour while
-// other transactions also book hours.
-//
-//     read version    │ 9 │10 │11 │12 │13 │14 │15 │16 │
-//     #2              │░░░░░░░░░░░│           │   │ ● │     outside the read set: no conflict
-//     #3              │░░░░░░░ ● ░│                         inside: the transaction aborts
-//     commit          └───────────┘
+// The world of the validation figure: one transaction reads a calendar, and books an hour if it finds
+// the morning free. Other transactions book hours before it, during it or after it.
 
 import {
   Batch,
@@ -22,6 +17,7 @@ import {
   type HourSpan,
   hourSpan,
   keyOf,
+  NOON,
   READS,
   type ReadName,
   WANTED_HOUR,
@@ -29,11 +25,17 @@ import {
 
 export const BOOKING_METHODS = ['declaring a write conflict', 'deleting its vacancy'] as const;
 
+/** The time of a booking, relative to the figure's transaction. */
+export const TIMES = ['before', 'during', 'after'] as const;
+export type Time = (typeof TIMES)[number];
+
 export interface ValidationAction {
   readonly do: 'run';
   readonly read: ReadName;
-  /** The hours that other transactions book concurrently, in order. */
+  /** The hours that other transactions book, in order. */
   readonly others: readonly number[];
+  /** The time of each of those bookings. By default, it is `during`. */
+  readonly times?: readonly Time[];
   /** How the others book an hour. By default, they put its key. */
   readonly by?: (typeof BOOKING_METHODS)[number];
 }
@@ -49,9 +51,13 @@ export type BookingEvent =
   /** `spans` is the read set. */
   | { readonly type: 'client.read'; readonly found: number; readonly spans: readonly HourSpan[] }
   | { readonly type: 'client.other'; readonly hour: number; readonly version: number }
-  | { readonly type: 'client.ask' };
+  | { readonly type: 'client.ask' | 'client.leave' };
 
 export type ValidationEvent = BookingEvent | Decision;
+
+export function hoursAt({ others, times }: ValidationAction, time: Time): number[] {
+  return others.filter((_, nth) => (times?.[nth] ?? 'during') === time);
+}
 
 /** Runs a plan on a fresh calendar. */
 export function runPlan({ trace }: Context<ValidationEvent>, plan: ValidationAction): void {
@@ -63,11 +69,7 @@ export function runPlan({ trace }: Context<ValidationEvent>, plan: ValidationAct
   const committer = new Committer(store, (event) => {
     if (hasAsked && event.type.startsWith('transaction.')) trace(event as Decision);
   });
-  const transaction = new StoreTransaction(store, committer);
-  trace({ type: 'client.begin', plan, since: transaction.since });
-  const found = READS[read](transaction);
-  trace({ type: 'client.read', found, spans: spansOf(transaction) });
-  for (const hour of others) {
+  const book = (hour: number): void => {
     const other = new StoreTransaction(store, committer);
     const key = utf8(keyOf(hour));
     if (by === 'declaring a write conflict')
@@ -76,11 +78,19 @@ export function runPlan({ trace }: Context<ValidationEvent>, plan: ValidationAct
     else other.writes.put(by ? utf8('diary') : key, utf8('another'));
     other.commit();
     trace({ type: 'client.other', hour, version: store.lastSequence });
-  }
-  transaction.writes.put(utf8(keyOf(WANTED_HOUR)), utf8('ann'));
-  trace({ type: 'client.ask' });
-  hasAsked = true;
+  };
+  hoursAt(plan, 'before').forEach(book);
+  const transaction = new StoreTransaction(store, committer);
+  trace({ type: 'client.begin', plan, since: transaction.since });
+  const found = READS[read](transaction);
+  trace({ type: 'client.read', found: found.length, spans: spansOf(transaction) });
+  hoursAt(plan, 'during').forEach(book);
+  hasAsked = found.every((hour) => hour >= NOON);
+  if (hasAsked) transaction.writes.put(utf8(keyOf(WANTED_HOUR)), utf8('ann'));
+  trace({ type: hasAsked ? 'client.ask' : 'client.leave' });
   transaction.commit();
+  hasAsked = false;
+  hoursAt(plan, 'after').forEach(book);
   store.close();
 }
 

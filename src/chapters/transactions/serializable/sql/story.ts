@@ -43,6 +43,7 @@ export function narrate(passage: Passage<unknown, RaceState, RaceEvent>): StepDr
     },
     {
       caption: `Meanwhile, Bob writes ${writtenOrders(after.Bob.writes)}, and commits first.`,
+      phrase: 'Meanwhile, Bob runs his whole transaction',
       at: bobCommits,
       focus: 'Bob',
     },
