@@ -10,8 +10,7 @@ import { hoursAt, TIMES, type Time } from './world.ts';
 
 let { player }: { player: PlayerOf<typeof validation> } = $props();
 
-const HINT = 'Drag Bob into or out of the rectangle';
-const CONCEPTS = { committed: 'committed', aborted: 'corrupt', 'read-only': undefined };
+const CONCEPTS = { committed: 'committed', aborted: 'corrupt', 'gave up': undefined };
 
 let plot: HTMLElement;
 let selected = $state(Infinity);
@@ -26,12 +25,12 @@ const { spans, seen, others, conflictHour } = $derived(after ?? before);
 const { result, stage } = $derived(before);
 const { x, read, asked, checked, booked } = $derived(sceneOf(plan, before, after, progress));
 const concept = $derived(result ? CONCEPTS[result] : x > BEGIN_X ? 'volatile' : undefined);
+const hint = $derived(conflictHour ? 'Drag Bob out of the rectangle' : 'Drag Bob anywhere');
 const labeledHour = $derived(
   HOURS.find((hour) => covers(spans, hour) && !hoursAt(plan, 'during').includes(hour)),
 );
-/** Ann's commit double-books her hour if Bob has it too. */
-const conceptOf = (hour: number) =>
-  hour === WANTED_HOUR && result === 'committed' ? 'corrupt' : 'committed';
+const isOverwritten = (nth: number) =>
+  result === 'committed' && plan.others[nth] === WANTED_HOUR && times[nth] !== 'after';
 
 /** Shows the verdict for a place, unless another booking of Bob's has that hour. */
 function place(hour: number, time: Time | undefined): void {
@@ -75,7 +74,7 @@ function nudge(event: KeyboardEvent, hour: number): void {
     role="group"
     aria-label="Meeting room calendar"
     bind:this={plot}
-    onclick={(event) => event.target instanceof HTMLButtonElement || point(event)}
+    onclick={(event) => (event.target as Element).closest('button') || point(event)}
   >
     <span class="box ui-note" style:left="1.5%">before</span>
     <b class="box shape transaction" data-part="transaction" data-concept={concept}>
@@ -99,7 +98,9 @@ function nudge(event: KeyboardEvent, hour: number): void {
       </div>
     {/each}
     {#if !hoursAt(plan, 'before').includes(BOOKED_HOUR)}
-      <span class="box ui-panel" style:left="1.5%" style:--at={BOOKED_HOUR - FIRST_HOUR}>booked</span>
+      <span class="box ui-panel" style:left="1.5%" style:--at={BOOKED_HOUR - FIRST_HOUR}>
+        booked
+      </span>
     {/if}
     {#if !result || after}<i class="now"></i>{/if}
     {#if asked !== undefined}
@@ -112,13 +113,10 @@ function nudge(event: KeyboardEvent, hour: number): void {
         <span>Ann</span>
       </b>
     {/if}
-    {#each checked === 1 ? others : [] as hour (hour)}
-      <b
-        class={['box finding', covers(spans, hour) ? 'ui-bad' : 'ui-note']}
-        style:--at={hour - FIRST_HOUR}
-        style:translate={hour === WANTED_HOUR ? '110%' : undefined}
-      >
-        {covers(spans, hour) ? (conflictHour ? 'conflict' : 'missed') : 'not read'}
+    {#each checked === 1 ? others.filter((one) => one !== WANTED_HOUR) : [] as hour (hour)}
+      {const isRead = $derived(covers(spans, hour))}
+      <b class={['box finding', isRead ? 'ui-bad' : 'ui-note']} style:--at={hour - FIRST_HOUR}>
+        {isRead ? (conflictHour ? 'conflict' : 'missed') : 'not read'}
       </b>
     {/each}
     {#each plan.others as hour, nth (nth)}
@@ -128,7 +126,7 @@ function nudge(event: KeyboardEvent, hour: number): void {
         tabindex={nth === moved || stage !== 'new' ? 0 : -1}
         aria-label="Bob books {clock(hour)} {times[nth]} Ann’s transaction. Arrow keys move it."
         data-part="bob-{hour}"
-        data-concept={booked.includes(hour) ? conceptOf(hour) : undefined}
+        data-concept={isOverwritten(nth) ? 'lost' : booked.includes(hour) ? 'version' : undefined}
         style:--at={hour - FIRST_HOUR}
         style:left="{(nth === moved ? draggedX : undefined) ?? cardX(plan, nth)}%"
         onfocus={() => (selected = nth)}
@@ -143,11 +141,11 @@ function nudge(event: KeyboardEvent, hour: number): void {
         }}
         onlostpointercapture={() => (draggedX = undefined)}
       >
-        Bob
+        <span>Bob</span>
       </button>
     {/each}
   </div>
-  <p class="ui-note ui-spread axis"><b>{result && !after ? HINT : ''}</b> time →</p>
+  <p class="ui-note ui-spread axis"><b>{result && !after ? hint : ''}</b> time →</p>
 </div>
 
 <style>

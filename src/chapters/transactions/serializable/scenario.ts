@@ -39,7 +39,7 @@ export interface ValidationState {
   readonly others: readonly number[];
   /** The booked hours in the read set, at the time of the read. */
   readonly seen: readonly number[];
-  readonly result?: 'committed' | 'aborted' | 'read-only';
+  readonly result?: 'committed' | 'aborted' | 'gave up';
   /** The hour in the read set that another transaction wrote. */
   readonly conflictHour?: number | undefined;
 }
@@ -58,7 +58,7 @@ const EVENTS: Descriptions<BookingEvent> = {
       : `Ann finds ${found === 0 ? 'no bookings' : plural(found, 'booking')}. Her read set now covers ${spans.map(spanText).join(' and ')}, ${spans.some(({ from, to }) => to - from > 1) ? 'including free hours' : 'whether booked or free'}.`,
   'client.other': ({ hour, version }) =>
     `Bob books ${clock(hour)} and commits at version ${version}.`,
-  'client.ask': () => `Ann books ${WANTED} and asks to commit, so her read set is validated.`,
+  'client.ask': () => `Ann books ${WANTED} and asks to commit, so her read set must be validated.`,
   'client.leave': () => 'Ann found a booking in the morning, so she writes nothing.',
 };
 
@@ -114,7 +114,7 @@ function project(state: ValidationState, { event }: Recorded<ValidationEvent>): 
     case 'client.ask':
       return { ...state, stage: 'asked' };
     case 'client.leave':
-      return { ...state, stage: 'left', result: 'read-only' };
+      return { ...state, stage: 'left', result: 'gave up' };
     case 'transaction.check':
       return { ...state, stage: 'checked', conflictHour: event.changed && hourAt(event.changed) };
     case 'transaction.commit':
@@ -182,8 +182,8 @@ function endingOf(passage: Booking): StepDraft {
 function resultOf(state: ValidationState, late: readonly number[]): Caption {
   const { result, conflictHour, spans, booked, seen } = state;
   if (conflictHour !== undefined)
-    return sentence`Ann’s transaction is ${{ concept: 'aborted' }}, because Bob booked ${clock(conflictHour)} after she read it, inside the rectangle. She must retry.`;
-  if (result === 'read-only')
+    return sentence`Ann’s transaction is ${{ concept: 'aborted' }}, because Bob booked ${clock(conflictHour)} after she read it. Any write in the rectangle is a conflict. She must retry.`;
+  if (result === 'gave up')
     return sentence`Bob booked ${clock(Math.min(...seen))} before Ann began, so she sees his booking and makes none. A transaction that only reads needs no validation.`;
   const committed = sentence`Ann’s booking is ${{ concept: 'committed' }}`;
   if (late.includes(WANTED_HOUR))
