@@ -22,7 +22,7 @@ const times = $derived(plan.others.map((_, nth): Time => plan.times?.[nth] ?? 'd
 const moved = $derived(Math.max(Math.min(selected, plan.others.length - 1), 0));
 const { before = player.state, after, progress } = $derived({ ...player.between });
 const { spans, seen, others, conflictHour } = $derived(after ?? before);
-const { result, stage } = $derived(before);
+const { result, stage } = $derived(player.state);
 const { x, read, asked, checked, booked } = $derived(sceneOf(plan, before, after, progress));
 const concept = $derived(result ? CONCEPTS[result] : x > BEGIN_X ? 'volatile' : undefined);
 const hint = $derived(conflictHour ? 'Drag Bob out of the rectangle' : 'Drag Bob anywhere');
@@ -102,7 +102,7 @@ function nudge(event: KeyboardEvent, hour: number): void {
         booked
       </span>
     {/if}
-    {#if !result || after}<i class="now"></i>{/if}
+    {#if !result || after}<i class="now" data-label={result ? '' : 'now'}></i>{/if}
     {#if asked !== undefined}
       <b
         class="box shape ann"
@@ -228,7 +228,7 @@ function nudge(event: KeyboardEvent, hour: number): void {
   top: 100%;
   translate: -50%;
   font-style: normal;
-  content: 'now';
+  content: attr(data-label);
 }
 
 .ann,

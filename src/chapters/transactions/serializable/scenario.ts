@@ -90,7 +90,7 @@ export const validation = defineScenario<
   narrate,
   events: EVENTS,
   poster: () => 0,
-  prompt: `Ann will book ${WANTED} if she finds the morning free. Meanwhile, Bob will book two other hours. Press “Run”.`,
+  prompt: `Ann will book ${WANTED} if the morning looks free. Bob is about to make bookings too, shown as outlines. Press “Run”.`,
 });
 
 function areDistinctHours(given: unknown): given is number[] {

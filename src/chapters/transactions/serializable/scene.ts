@@ -14,7 +14,7 @@ export const BEGIN_X = 18;
 export const COMMIT_X = 65;
 export const CARD_WIDTH = 15;
 /** The read leaves room for a label in each hour. */
-const READ_X = 33;
+const READ_X = 35;
 const MARGIN = 1.5;
 
 export const timeAt = (x: number): Time =>
