@@ -61,7 +61,7 @@ function nudge(event: KeyboardEvent, hour: number): void {
 </script>
 
 <div
-  class="plane"
+  class="ui-narrow plane"
   style="--begin: {BEGIN_X}%; --commit: {COMMIT_X}%; --card: {CARD_WIDTH}%; --now: {x}%"
 >
   <div class="ui-note ui-mono" style:line-height="var(--row)">
@@ -141,11 +141,13 @@ function nudge(event: KeyboardEvent, hour: number): void {
         }}
         onlostpointercapture={() => (draggedX = undefined)}
       >
-        <span>Bob</span>
+        <b>Bob</b>
       </button>
     {/each}
   </div>
-  <p class="ui-note ui-spread axis"><b>{result && !after ? hint : ''}</b> time →</p>
+  <p class="ui-note ui-spread axis">
+    <b style:color="var(--accent)">{result && !after ? hint : ''}</b> time →
+  </p>
 </div>
 
 <style>
@@ -153,8 +155,6 @@ function nudge(event: KeyboardEvent, hour: number): void {
   --row: min(2.3rem, (var(--stage-room, 100rem) - 2.5rem) / 9);
   display: grid;
   grid-template: calc(8 * var(--row)) auto / 2.7rem minmax(0, 1fr);
-  max-width: 44rem;
-  margin-inline: auto;
   padding-block-start: var(--row);
   font-size: var(--text-label);
   white-space: nowrap;
@@ -236,9 +236,12 @@ function nudge(event: KeyboardEvent, hour: number): void {
   left: calc(var(--commit) + 2%);
 }
 
+.finding {
+  background: var(--surface);
+}
+
 .bob {
   font: inherit;
-  font-weight: 700;
   cursor: grab;
   touch-action: none;
   transition: inset var(--motion-quick) var(--motion-ease);
@@ -258,9 +261,5 @@ function nudge(event: KeyboardEvent, hour: number): void {
 .axis {
   grid-column: 2;
   border-block-start: var(--stroke) solid var(--line-strong);
-}
-
-.axis b {
-  color: var(--accent);
 }
 </style>

@@ -170,7 +170,7 @@ function endingOf(passage: Booking): StepDraft {
   const { action, after } = passage;
   const leaving = passage.find('client.leave');
   const late = hoursAt(action, 'after');
-  const phrase = late.length > 0 ? 'Ann finishes before Bob books' : 'Ann ends her transaction';
+  const phrase = late.length > 0 ? 'Bob books after Ann has finished' : 'Ann ends her transaction';
   return {
     ...(leaving || late.length > 0 ? moving('Result', 1500, phrase) : { name: 'Result' }),
     caption: resultOf(after, late),
