@@ -8,6 +8,7 @@ import { Steady } from '../../../kit/ui/steady.svelte.ts';
 import { RING_OF_TWO } from './graph.ts';
 import { nameOf } from './run.ts';
 import { deadlock, type LockOrder, step, type TransferState } from './scenario.ts';
+import { sceneOf } from './scene.ts';
 import TransactionCard from './TransactionCard.svelte';
 import TwoTransactions from './TwoTransactions.svelte';
 
@@ -18,6 +19,7 @@ const ORDERS: readonly (readonly [LockOrder, string])[] = [
 ];
 
 const player = new Player(deadlock);
+const view = $derived(sceneOf(player));
 const settled = new Steady(player, () => player.state);
 
 /** Suggests the transaction that is furthest behind, which interleaves the two. A retry is last. */
@@ -43,14 +45,14 @@ function buttonLabel(state: TransferState, transaction: number): string {
 
 <Figure {player} question="Can both transfers finish?" storyPresses={6} actions="none">
   {#snippet stage()}
-    <TwoTransactions view={player.state} ring={RING_OF_TWO}>
+    <TwoTransactions {view} ring={RING_OF_TWO}>
       {#snippet card(transaction)}
         {const label = $derived(buttonLabel(settled.value, transaction))}
         {const isUnavailable = $derived(
           player.buttons[transaction]?.unavailable !== undefined ||
             label !== buttonLabel(player.state, transaction),
         )}
-        <TransactionCard view={player.state} {transaction} title={TITLES[transaction]}>
+        <TransactionCard {view} {transaction} title={TITLES[transaction]}>
           <button
             class="action"
             type="button"

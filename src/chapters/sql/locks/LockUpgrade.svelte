@@ -4,6 +4,7 @@ import { Player } from '../../../kit/play/player.svelte.ts';
 import { playWith, settingsOf } from '../../../kit/play/settings.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { ringOf } from './graph.ts';
+import { sceneOf } from './scene.ts';
 import TransactionCard from './TransactionCard.svelte';
 import TwoTransactions from './TwoTransactions.svelte';
 import { lockUpgrade } from './upgrade-scenario.ts';
@@ -28,8 +29,8 @@ const buttons = $derived([
   actions={() => buttons}
 >
   {#snippet stage()}
-    {const view = $derived(player.state)}
-    {const end = $derived(view.setup.object === 'file' ? 'release locks' : 'COMMIT')}
+    {const view = $derived(sceneOf(player))}
+    {const end = $derived(player.state.setup.object === 'file' ? 'release locks' : 'COMMIT')}
     <TwoTransactions {view} ring={ringOf(view.programs)}>
       {#snippet card(transaction)}
         <div class="tallest"><TransactionCard {view} {transaction} {end} /></div>

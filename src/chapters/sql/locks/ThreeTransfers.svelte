@@ -3,6 +3,7 @@
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { RING_OF_THREE } from './graph.ts';
+import { sceneOf } from './scene.ts';
 import TransactionCard from './TransactionCard.svelte';
 import { neverDeadlocks, SOLUTION, swap, switchMode, threeTransfers } from './three-scenario.ts';
 import WaitGraph from './WaitGraph.svelte';
@@ -34,6 +35,7 @@ const HINTS = [
   {children}
 >
   {#snippet stage(player)}
+    {const view = $derived(sceneOf(player))}
     <div class="stage">
       {#each TITLES as title, transaction (title)}
         {const read = $derived(
@@ -42,7 +44,7 @@ const HINTS = [
         {const onmove = $derived((at: number) =>
           player.act(swap(transaction, Math.max(at - 1, 0))),
         )}
-        <TransactionCard view={player.state} {transaction} {title} {onmove}>
+        <TransactionCard {view} {transaction} {title} {onmove}>
           {#if read}
             <button
               class="action"
@@ -54,7 +56,7 @@ const HINTS = [
           {/if}
         </TransactionCard>
       {/each}
-      <div class="graph"><WaitGraph view={player.state} ring={RING_OF_THREE} /></div>
+      <div class="graph"><WaitGraph {view} ring={RING_OF_THREE} /></div>
     </div>
   {/snippet}
 </FigureExercise>

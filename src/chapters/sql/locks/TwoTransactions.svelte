@@ -2,11 +2,11 @@
 // The wait-for graph of two transactions, with a card for each.
 import type { Snippet } from 'svelte';
 import type { Ring } from './graph.ts';
-import type { LockView } from './run.ts';
+import type { Scene } from './scene.ts';
 import WaitGraph from './WaitGraph.svelte';
 
 interface Props {
-  view: LockView;
+  view: Scene;
   ring: Ring;
   card: Snippet<[transaction: number]>;
 }

@@ -3,6 +3,7 @@
 
 import type { Lock } from '../../../kit/engine.ts';
 import { type LockView, nameOf, type Programs } from './run.ts';
+import type { Scene } from './scene.ts';
 
 type Point = readonly [x: number, y: number];
 
@@ -22,7 +23,11 @@ export interface Arrow {
   readonly label: string;
   readonly labelAt: Point;
   readonly anchor: 'start' | 'end';
+  /** The center of a held lock, which travels ahead of its arrow. */
+  readonly lockAt: Point | undefined;
   readonly isOnCycle: boolean;
+  /** The position of the search for a deadlock, while it follows this arrow. */
+  readonly searchAt: Point | undefined;
 }
 
 export const WIDTH = 320;
@@ -71,8 +76,10 @@ const BOX_CLEARANCE: Point = [46, 21];
 /** Separates the two arrows of a transaction that holds a shared lock and waits to upgrade it. */
 const PAIR_OFFSET = 6;
 const LABEL_OFFSET = 9;
+/** The distance from a held lock's arrowhead to the center of its padlock. */
+const LOCK_OFFSET = 10;
 
-export function arrowsOf(view: LockView, ring: Ring): Arrow[] {
+export function arrowsOf(view: Scene, ring: Ring): Arrow[] {
   return [
     ...view.held.map((lock) => arrowOf(lock, 'held', view, ring)),
     ...view.waiting.map((lock) => arrowOf(lock, 'waiting', view, ring)),
@@ -88,7 +95,7 @@ export function describeLocks({ held, waiting }: LockView, { labelOf }: Ring): s
   return sentences.join(' ') || 'No row is locked.';
 }
 
-function arrowOf(lock: Lock, kind: Arrow['kind'], view: LockView, ring: Ring): Arrow {
+function arrowOf(lock: Lock, kind: Arrow['kind'], view: Scene, ring: Ring): Arrow {
   const circle = ring.transactions[lock.transaction]!;
   const box = ring.rows[lock.row]!;
   const length = Math.hypot(box[0] - circle[0], box[1] - circle[1]);
@@ -103,31 +110,44 @@ function arrowOf(lock: Lock, kind: Arrow['kind'], view: LockView, ring: Ring): A
     BOX_CLEARANCE[0] / Math.abs(along[0]),
     BOX_CLEARANCE[1] / Math.abs(along[1]),
   );
-  const atCircle = move(move(circle, along, CIRCLE_CLEARANCE), side, shift);
+  const clearance = CIRCLE_CLEARANCE + (kind === 'held' ? LOCK_OFFSET : 0);
+  const atCircle = move(move(circle, along, clearance), side, shift);
   const atBox = move(move(box, along, -boxClearance), side, shift);
   const [from, to] = kind === 'waiting' ? [atCircle, atBox] : [atBox, atCircle];
-  const middle: Point = [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2];
+  const pointAt = (part: number) => move(from, [to[0] - from[0], to[1] - from[1]], part);
+  const extent = view.moving?.includes(lock) ? (view.extent ?? 1) : 1;
+  const place = placeOnCycle(lock, kind, view) ?? Infinity;
+  const searched = (view.searched ?? 1) * 2 * (view.deadlock?.cycle.length ?? 0) - place;
   const heldLabel = lock.mode === 'shared' ? 'shared by' : 'locked by';
   return {
     id: `${kind} ${lock.transaction} ${lock.row}`,
     kind,
     from,
-    to,
+    to: pointAt(extent),
     degrees: Math.round((Math.atan2(to[1] - from[1], to[0] - from[0]) * 180) / Math.PI),
-    label: kind === 'waiting' ? 'waits for' : heldLabel,
-    labelAt: move(middle, side, LABEL_OFFSET),
+    label: extent < 1 ? '' : kind === 'waiting' ? 'waits for' : heldLabel,
+    labelAt: move(pointAt(0.5), side, LABEL_OFFSET),
     anchor: side[0] < 0 ? 'end' : 'start',
-    isOnCycle: isOnCycle(lock, kind, view),
+    lockAt: kind === 'held' ? move(pointAt(extent), along, -LOCK_OFFSET) : undefined,
+    isOnCycle: searched >= 1,
+    searchAt: searched >= 0 && searched < 1 ? pointAt(searched) : undefined,
   };
 }
 
-/** A held lock is on the cycle if the transaction before its holder is waiting for that row. */
-function isOnCycle(lock: Lock, kind: Arrow['kind'], { deadlock, waiting }: LockView): boolean {
-  const position = deadlock?.cycle.indexOf(lock.transaction) ?? -1;
-  if (position < 0) return false;
-  if (kind === 'waiting') return true;
-  const previous = deadlock?.cycle.at(position - 1);
-  return waiting.some(({ transaction, row }) => transaction === previous && row === lock.row);
+/**
+ * Returns the number of arrows that precede this one on the cycle, if it is on the cycle. A held
+ * lock is on it if the transaction before its holder is waiting for that row.
+ */
+function placeOnCycle(lock: Lock, kind: Arrow['kind'], view: LockView): number | undefined {
+  const cycle = view.deadlock?.cycle ?? [];
+  const position = cycle.indexOf(lock.transaction);
+  if (position < 0) return undefined;
+  if (kind === 'waiting') return 2 * position;
+  const previous = cycle.at(position - 1);
+  const isAwaited = view.waiting.some(
+    (one) => one.transaction === previous && one.row === lock.row,
+  );
+  return isAwaited ? 2 * (position || cycle.length) - 1 : undefined;
 }
 
 /** Returns the unit vector that is perpendicular to a line and points away from the center. */

@@ -8,6 +8,7 @@ import {
   type LockProgress,
   LockSchedule,
   type LockStep,
+  type Recorded,
 } from '../../../kit/engine.ts';
 import type { Caption } from '../../../kit/play/caption.ts';
 import type { StepDraft } from '../../../kit/play/steps.ts';
@@ -91,17 +92,33 @@ export function describeStep({ transaction, step, view }: StepEvent): Caption {
 }
 
 /** Narrates one statement. A statement that closes a cycle takes a second step. */
-export function statementSteps(event: StepEvent, at: number): StepDraft[] {
-  const { transaction, step, view } = event;
-  const caption = describeStep(event);
+export function statementSteps(at: Recorded<StepEvent>): StepDraft[] {
+  const { transaction, step, view } = at.event;
   const name = nameOf(transaction);
-  if (!('lock' in step)) return [{ caption, at, focus: name, code: 'release' }];
-  const focus = [name, step.lock.row];
-  const code = step.outcome === 'granted' ? 'grant' : 'wait';
-  if (view.deadlock === undefined) return [{ caption, at, focus, code }];
+  const statement = { caption: describeStep(at.event), at, legs: [at], motionMs: 2000 };
+  if (!('lock' in step)) {
+    const phrase = `${name} releases its locks`;
+    return [{ ...statement, name: 'Release', phrase, focus: name, code: 'release' }];
+  }
+  const request = {
+    ...statement,
+    name: 'Request',
+    phrase: `${name} requests a lock on ${step.lock.row}’s row`,
+    focus: [name, step.lock.row],
+    code: step.outcome === 'granted' ? 'grant' : 'wait',
+  };
+  if (step.outcome === 'granted' || view.deadlock === undefined) return [request];
   return [
-    { caption: waitText(step.lock, view), at, focus, code },
-    { caption, focus: view.deadlock.cycle.map(nameOf), code: 'deadlock' },
+    { ...request, caption: waitText(step.lock, view) },
+    {
+      caption: statement.caption,
+      name: 'Search',
+      phrase: 'The database follows the arrows',
+      isContinuous: true,
+      motionMs: 1400 * view.deadlock.cycle.length,
+      focus: view.deadlock.cycle.map(nameOf),
+      code: 'deadlock',
+    },
   ];
 }
 

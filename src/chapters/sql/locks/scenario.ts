@@ -83,10 +83,10 @@ export const deadlock = defineScenario<TransferWorld, TransferAction, TransferSt
       order: event.type === 'lock.begin' ? event.order : state.order,
     }),
     opening: 'Ann pays Bob while Bob pays Ann. Each transfer updates the payer’s row first.',
-    narrate: ({ entries, end }) =>
-      entries.flatMap(({ event }) =>
+    narrate: ({ entries }) =>
+      entries.flatMap(({ event, ...entry }) =>
         event.type === 'lock.step'
-          ? statementSteps(event, end)
+          ? statementSteps({ ...entry, event })
           : { caption: BEGINNINGS[event.order], focus: ['T1', 'T2'], code: 'setting' },
       ),
     events: { 'lock.begin': ({ order }) => BEGINNINGS[order], 'lock.step': describeStep },

@@ -134,10 +134,13 @@ function narrate(passage: Passage<ThreeAction, ThreeState, ThreeEvent>): StepDra
     passage.stepAt(first, changed ?? ['T1', 'T2', 'T3']),
     last && {
       caption: `In the shortest, ${order} run one statement each, in that order.`,
+      phrase: 'The shortest of those interleavings runs',
       at: last.index,
+      legs: statements,
+      motionMs: 900 * statements.length,
       focus: statements.map(({ event }) => nameOf(event.transaction)),
     },
-    ...(last ? statementSteps(last.event, passage.end) : []),
+    ...(last ? statementSteps(last) : []),
   ];
 }
 

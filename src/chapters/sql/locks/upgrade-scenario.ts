@@ -40,7 +40,7 @@ type UpgradeEvent = BeginEvent | StepEvent;
 
 interface Interleaving {
   readonly programs: Programs;
-  /** Each step runs the next statement of these transactions, and then shows its sentence. */
+  /** Each step runs the next statement of these transactions. */
   readonly steps: readonly (readonly [transactions: readonly number[], sentence: string])[];
 }
 
@@ -65,7 +65,10 @@ const FAILURES: Record<LockedObject, Interleaving> = {
     steps: [
       [[T1, T2], 'Both transactions take a shared lock on Ann’s row.'],
       [[T1], 'T1 needs the row exclusively to update it, so it waits for T2’s shared lock.'],
-      [[T2], 'T2 now waits for T1’s shared lock. This is a deadlock on a single row.'],
+      [
+        [T2],
+        'Each needs the row exclusively, and waits for the other’s shared lock. This is a deadlock on a single row.',
+      ],
     ],
   },
   gap: {
@@ -102,14 +105,17 @@ const REMEDIES: Record<LockedObject, Interleaving> = {
     steps: [
       [[T1, T2], 'T1 locks the row exclusively when it reads. T2 waits, but holds no lock.'],
       [[T1, T1], 'T1 updates the row and commits, so T2 gets the lock.'],
-      [[T2, T2], 'T2 commits too. Neither transaction had to upgrade a lock.'],
+      [
+        [T2, T2],
+        'Both commit. T2 waited without holding a lock, and neither transaction had to upgrade one.',
+      ],
     ],
   },
   gap: {
     programs: [11, 12].map((id) => [locking(`upsert ${id}`, 'exclusive', `row ${id}`)]),
     steps: [
       [[T1, T2], 'An upsert by primary key locks its own row, and not the gap.'],
-      [[T1, T2], 'Both transactions commit without waiting.'],
+      [[T1, T2], 'Both commit without waiting, because each upsert locked only its own row.'],
     ],
   },
   file: {
@@ -117,7 +123,10 @@ const REMEDIES: Record<LockedObject, Interleaving> = {
     steps: [
       [[T1, T2], 'T1 takes the write lock first. T2 holds no lock, so it can wait safely.'],
       [[T1, T1, T1, T1], 'T1 reads, writes and commits, so T2 gets the write lock.'],
-      [[T2, T2, T2, T2], 'T2 commits too, and the application sees no error.'],
+      [
+        [T2, T2, T2, T2],
+        'Both commit without an error, because T2 waited for the write lock before it held any other.',
+      ],
     ],
   },
 };
@@ -163,11 +172,15 @@ export const lockUpgrade = defineScenario<
   opening: NOT_STARTED,
   poster: () => 1,
   prompt: 'Both transactions read Ann’s row with a shared lock, and then update it. Run them.',
-  narrate({ action, entries }) {
-    let position = 0;
-    return interleavingOf(action).steps.map(([transactions, caption]) => {
-      position += transactions.length;
-      return { caption, at: entries[position], focus: transactions.map(nameOf) };
+  narrate(passage) {
+    const statements = passage.all('lock.step');
+    return interleavingOf(passage.action).steps.map(([transactions, caption]) => {
+      const legs = statements.splice(0, transactions.length);
+      const focus = [...new Set(transactions.map(nameOf))];
+      const isEnd = legs.at(-1)?.event.step.outcome === 'committed';
+      const phrase = `${focus.join(' and then ')} ${isEnd ? 'finishes' : 'requests a lock'}`;
+      const motionMs = 800 + 800 * legs.length;
+      return { caption, phrase, focus, legs, motionMs, from: legs[0], at: legs.at(-1) };
     });
   },
   events: {

@@ -11,7 +11,8 @@ await prepare(indexBuild);
 import Figure from '../../../kit/ui/Figure.svelte';
 import { cssPercent } from '../../../kit/ui/format.ts';
 import IndexedTable from '../../../kit/draw/sql/IndexedTable.svelte';
-import { indexOf, tableOf, updateOf } from './build-lists.ts';
+import { updateOf } from './build-lists.ts';
+import { sceneOf } from './build-motion.ts';
 import { SHOP } from './build-world.ts';
 import Writer from './Writer.svelte';
 
@@ -23,8 +24,9 @@ const STATES = [
 </script>
 
 <Figure scenario={indexBuild} question="Can a write corrupt a new index?" storyPresses={4}>
-  {#snippet stage({ state: now })}
-    {const update = $derived(updateOf(now))}
+  {#snippet stage(player)}
+    {const { now, table, index, flight, sent } = $derived(sceneOf(player))}
+    {const update = $derived(updateOf(player.state))}
     <div class="stage ui-stack ui-narrow">
       <ol aria-label="State of the index">
         {#each STATES as [state, meaning], place (state)}
@@ -46,14 +48,19 @@ const STATES = [
           </li>
         {/each}
       </ol>
-      <IndexedTable --absent-width="23" table={tableOf(now)} indexes={[indexOf(now)]}>
+      <IndexedTable --absent-width="23" {table} indexes={[index]}>
         {#if now.position !== undefined}
           <span class="position" style:top={cssPercent(now.position, SHOP.orders)}>
             <b>saved position</b>
           </span>
         {/if}
+        {#if flight}
+          <b class="flight ui-mono" style:--x={flight.x} style:top={cssPercent(flight.y)}>
+            {flight.total}
+          </b>
+        {/if}
       </IndexedTable>
-      <Writer {update} />
+      <Writer {update} {sent} />
     </div>
   {/snippet}
 </Figure>
@@ -116,6 +123,17 @@ li[aria-current] {
 .read::after {
   top: calc(100% + 0.45rem - 2px);
   left: var(--end);
+}
+
+/* The percentages are the distances to the two columns of totals, in widths of the table. */
+.flight {
+  --gap: calc(var(--between) / 2 + 5px);
+  position: absolute;
+  left: calc(max(var(--x), 0) * (68% + var(--gap)) + min(var(--x), 0) * 160% - var(--gap));
+  z-index: 3;
+  background: var(--ink);
+  color: var(--surface);
+  translate: -50% -50%;
 }
 
 .position {

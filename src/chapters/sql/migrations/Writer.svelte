@@ -5,7 +5,11 @@ import Laptop from '../../../kit/draw/Laptop.svelte';
 import type { updateOf } from './build-lists.ts';
 import { SHOP } from './build-world.ts';
 
-let { update }: { update: ReturnType<typeof updateOf> } = $props();
+/** `sent` is the fraction of the cable that the total has traveled. */
+let { update, sent = 1 }: { update: ReturnType<typeof updateOf>; sent?: number | undefined } =
+  $props();
+
+const status = $derived(sent < 1 ? 'pending' : update?.is);
 
 const CONCEPTS = { pending: 'volatile', committed: 'version', aborted: 'lost' } as const;
 const TONES = { pending: undefined, committed: 'success', aborted: 'trouble' } as const;
@@ -16,12 +20,16 @@ const TONES = { pending: undefined, committed: 'success', aborted: 'trouble' } a
     name="Writer"
     part="writer"
     call={update ? `order ${update.id}` : ''}
-    stage={update?.is ?? 'idle'}
-    tone={update && TONES[update.is]}
+    stage={status ?? 'idle'}
+    tone={status && TONES[status]}
   />
-  {#if update}
-    <div class="cable" data-update={update.is} style:--below={1 - (update.id - 0.5) / SHOP.orders}>
-      <b class="shape ui-mono" data-concept={CONCEPTS[update.is]}>${update.total}</b>
+  {#if update && status}
+    <div
+      class="cable"
+      data-update={status}
+      style:--below={1 - (sent * (update.id - 0.5)) / SHOP.orders}
+    >
+      <b class="shape ui-mono" data-concept={CONCEPTS[status]}>${update.total}</b>
     </div>
   {/if}
 </div>

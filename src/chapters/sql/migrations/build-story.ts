@@ -1,9 +1,10 @@
 // The steps of the index build figure, and the descriptions of its events.
 
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { CaptionSource } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
-import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import type { BuildAction, BuildEvent, BuildState } from './build-world.ts';
 
 export const OPENING = 'The table has eight orders and no index on their totals.';
@@ -32,13 +33,26 @@ export const BUILD_EVENTS: Descriptions<BuildEvent, BuildState> = {
   'writer.commit': ({ id }, { state }) => updateCaption(id, state),
 };
 
+/** The name of each event's step, and its phrase if totals travel. */
+const PHASES: Partial<Record<BuildEvent['type'], readonly string[]>> = {
+  'batch.read': ['Read', 'A batch makes entries from its rows'],
+  'batch.commit': ['Commit', 'The commit checks the batch’s reads'],
+  'batch.abort': ['Commit', 'The commit checks the batch’s reads'],
+  'writer.start': ['Update', 'A slow writer sends its update'],
+  'writer.commit': ['Update', 'A writer changes an order’s total'],
+};
+
 export function narrate(passage: Passage<BuildAction, BuildState, BuildEvent>): StepDrafts {
   const { action, before, after } = passage;
   const [first] = passage.entries;
   if (first === undefined) return [];
   const state = passage.stateAfter(first);
-  const opening = passage.stepAt(first, focusOf(first.event));
-  if (!opening) return [];
+  const stepOf = (at: Recorded<BuildEvent>): StepDraft => {
+    const step = { caption: passage.describe(at), at, focus: focusOf(at.event) };
+    const [name, phrase] = PHASES[at.event.type] ?? [];
+    return { ...step, name, ...(phrase && { phrase, legs: [at], motionMs: 3000 }) };
+  };
+  const opening = stepOf(first);
   const { type } = first.event;
   const { batch, writer } = state;
   const indexed = before.orders.find(({ id, entries }) => batch.includes(id) && entries.length > 0);
@@ -60,19 +74,26 @@ export function narrate(passage: Passage<BuildAction, BuildState, BuildEvent>): 
   if (!('id' in action)) return [{ ...opening, code: 'batch.commit' }];
 
   const { id } = action;
-  const retry = `After the abort, a ${after.batch.length < batch.length ? 'smaller' : 'new'} batch`;
+  const retry = `The batch with the stale total aborted. A ${after.batch.length < batch.length ? 'smaller' : 'new'} one`;
   const abort = passage.find('batch.abort');
+  const legs = passage.entries.filter(({ index }) => index > (abort ?? first).index);
   const oldTotal = state.batchIs === 'open' ? state.batchTotals[batch.indexOf(id)] : undefined;
   return [
     { ...opening, code: state.state === 'absent' ? 'sql.row' : 'sql.entry' },
     oldTotal !== undefined && {
       caption: `The open batch still holds $${oldTotal}. If it committed, order ${id} would have two entries.`,
+      name: 'Batch',
+      isDetail: true,
       focus: 'stale',
       code: 'stale',
     },
-    passage.stepAt(abort, 'batch'),
-    passage.entries.length > 1 && {
-      caption: `${abort ? retry : 'The build'} reads the current totals, so order ${id} has one correct entry: $${after.orders[id - 1]?.total}.`,
+    abort && stepOf(abort),
+    legs.length > 0 && {
+      name: 'Backfill',
+      phrase: 'The build continues with the current totals',
+      legs,
+      motionMs: Math.min(2200 * legs.length, 6000),
+      caption: `${abort ? retry : 'The build'} read the current totals, so order ${id} has one correct entry: $${after.orders[id - 1]?.total}.`,
       focus: `order-${id}`,
       code: { name: 'retry', at: first },
     },

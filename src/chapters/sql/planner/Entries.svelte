@@ -1,32 +1,34 @@
 <script lang="ts">
 // The matching entries of an index, with one cell for each: hollow if the planner only expects it,
 // and solid if it exists. The cells form one path, because a thousand elements are slow to update.
-import { entriesText } from './scenario.ts';
+import { type CellKind, sampleOf } from './flights.ts';
+import { entriesText, type StaleState } from './scenario.ts';
 import type { IndexName } from './world.ts';
 
 interface Props {
-  kind: 'estimated' | 'actual';
+  kind: CellKind;
   index: IndexName;
-  count: number;
-  /** The number of entries that the query has read. */
-  read?: number | undefined;
-  /** The largest count in the figure. All cells shrink together, so that this many fit. */
-  countMax: number;
+  state: StaleState;
+  /** The state once the cells in flight have arrived. All cells shrink together, so that it fits. */
+  now: StaleState;
 }
-let { kind, index, count, read = 0, countMax }: Props = $props();
+let { kind, index, state, now }: Props = $props();
+
+const count = $derived(state[kind][index]);
+const read = $derived(kind === 'actual' && state.scan?.index === index ? state.scan.entries : 0);
 
 const LABELS = { estimated: 'Planner expects', actual: 'Actually matching' };
 const [COLUMNS_MIN, COLUMNS_MAX] = [13, 50];
 /** The height of each index, in lines of the smallest cells. */
 const LINES = { by_customer: 3, by_status: 21 };
 
-const fitting = $derived(Math.ceil(Math.sqrt((countMax * COLUMNS_MAX) / LINES.by_status)));
+const fitting = $derived(
+  Math.ceil(Math.sqrt((now.actual.by_status * COLUMNS_MAX) / LINES.by_status)),
+);
 const columns = $derived(Math.min(Math.max(fitting, COLUMNS_MIN), COLUMNS_MAX));
 
-function cells(length: number): string {
-  const cell = (at: number) => `M${at % columns} ${Math.floor(at / columns)}h.75v.75h-.75z`;
-  return Array.from({ length }, (_, at) => cell(at)).join('');
-}
+const cell = (at: number): string => `M${at % columns} ${Math.floor(at / columns)}h.75v.75h-.75z`;
+const cells = (length: number): string => Array.from({ length }, (_, at) => cell(at)).join('');
 </script>
 
 <div data-part="{kind}-{index}">
@@ -39,6 +41,9 @@ function cells(length: number): string {
   >
     <path class={kind} d={cells(count)} />
     <path class="read" d={cells(read)} />
+    {#each sampleOf(now[kind][index]) as at (at)}
+      <path data-part="{kind}-{index}-{at}" d={cell(at)} fill="none" />
+    {/each}
   </svg>
 </div>
 
@@ -51,7 +56,7 @@ svg {
   display: block;
   width: 100%;
   height: calc(
-    var(--lines) * clamp(0.25rem, min(1cqw, (var(--stage-room, 24rem) - 14.25rem) / 24), 0.5rem)
+    var(--lines) * clamp(0.2rem, min(1cqw, (var(--stage-room, 24rem) - 15.9rem) / 24), 0.5rem)
   );
   margin-block-start: 2px;
   overflow: visible;

@@ -9,10 +9,12 @@ await prepare(staleStatistics);
 // Figure: the planner chooses an index by the entries that it expects, and the query pays for the
 // entries that the index holds.
 import Table from '../../../kit/draw/Table.svelte';
+import { travel } from '../../../kit/draw/travel.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { grouped } from '../../../kit/ui/format.ts';
 import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Entries from './Entries.svelte';
+import { partway, routesOf } from './flights.ts';
 import { CONDITIONS, INDEXES, QUERY } from './world.ts';
 
 const PHASES = [
@@ -23,28 +25,27 @@ const PHASES = [
 </script>
 
 <Figure scenario={staleStatistics} question="Which index does the planner choose?" storyPresses={3}>
-  {#snippet stage({ state })}
-    {const countMax = $derived(state.actual.by_status)}
+  {#snippet stage({ state: now, leg, entry })}
+    {const before = $derived(leg?.before)}
+    {const state = $derived(leg ? partway(leg.before, now, leg.progress) : now)}
+    {const routes = $derived(before && entry ? routesOf(entry.event, before, now) : [])}
     <div class="ui-stack" style:--gap="var(--space-1)">
       <Statement text={QUERY} />
       {#each INDEXES as index (index)}
-        {const scan = $derived(state.scan?.index === index ? state.scan : undefined)}
         <div class="index">
           <Table name="Index {index}" note={CONDITIONS[index]}>
             <div class="sides ui-equal">
-              <Entries kind="estimated" {index} count={state.estimated[index]} {countMax} />
-              <Entries
-                kind="actual"
-                {index}
-                count={state.actual[index]}
-                read={scan?.entries}
-                {countMax}
-              />
+              <Entries kind="estimated" {index} {state} {now} />
+              <Entries kind="actual" {index} {state} {now} />
             </div>
           </Table>
-          {#if scan}<b class="chosen">Chosen</b>{/if}
+          {#if state.scan?.index === index}<b class="chosen">Chosen</b>{/if}
         </div>
       {/each}
+      <div class="sides ui-equal">
+        <p class="planner ui-note" data-part="planner"><b>Planner</b></p>
+        <Table name="Table orders" part="table" />
+      </div>
       <div class="costs ui-equal">
         {#each PHASES as [phase, label] (phase)}
           {const keys = $derived(state.costs[phase])}
@@ -56,6 +57,13 @@ const PHASES = [
           </p>
         {/each}
       </div>
+      {#each routes as [kind, from, to], nth (`${nth} ${from} ${to}`)}
+        {const start = $derived((0.4 * nth) / routes.length)}
+        {const span = $derived([start, routes.length > 1 ? start + 0.4 : 0.8])}
+        <i class="{kind} ui-center" {@attach travel(() => leg?.progress, { from, to, span })}>
+          {#if leg && leg.progress > start && leg.progress < span[1]!}<i></i>{/if}
+        </i>
+      {/each}
     </div>
   {/snippet}
 </Figure>
@@ -76,6 +84,24 @@ const PHASES = [
 
 .sides {
   gap: var(--space-3);
+}
+
+.planner {
+  padding-inline: var(--space-2);
+  border: var(--stroke) solid;
+}
+
+i > i {
+  padding: 5px;
+  border: 1px solid var(--ink-soft);
+}
+
+.actual > i {
+  background: var(--c-durable);
+}
+
+.read > i {
+  background: var(--c-current);
 }
 
 .costs p {

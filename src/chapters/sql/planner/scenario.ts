@@ -108,31 +108,45 @@ function narrate(passage: Passage<StaleAction, StaleState, StaleEvent>): StepDra
     stale: `The query read ${keys}, because the planner expected ${entriesText(estimated[index])} where there are ${grouped(actual[index])}. Run ANALYZE.`,
     analyzed: `The same query on the same rows read ${keys} instead of ${grouped(costs.stale ?? 0)}. Only the statistics have changed.`,
   };
+  const reading = moving(
+    'Read',
+    'The query reads entries and their rows',
+    passage.all('orders.read'),
+  );
   return [
     imported && {
       caption:
         'The import adds new orders of other customers. It updates the indexes, but not the statistics.',
-      at: imported,
+      ...moving('Import', 'New orders add entries to the index', [imported]),
       focus: 'actual-by_status',
       code: 'import',
     },
     analyzed && {
       caption: sentence`${code('ANALYZE')} reads the table and replaces the statistics. The planner now expects ${grouped(estimated.by_status)} new orders.`,
-      at: analyzed,
+      ...moving('Analyze', 'ANALYZE reads the table', [analyzed]),
       focus: 'estimated-by_status',
     },
     {
       caption: sentence`From its statistics, the planner ${phase === 'stale' ? 'still ' : ''}expects ${entriesText(estimated[index])} in ${code(index)} and ${grouped(estimated[other])} in ${code(other)}, so it chooses ${code(index)}.`,
-      at: plan,
+      ...moving('Plan', 'The planner compares its two estimates', [plan]),
       focus: `estimated-${index}`,
     },
     phase === 'stale' && {
       caption:
         'The query reads the entry and the row of every new order, and discards those of other customers.',
-      at: passage.end,
+      ...reading,
       focus: `actual-${index}`,
       code: 'discard',
     },
-    { caption: results[phase], focus: phase, code: phase === 'before' ? 'estimate' : phase },
+    {
+      ...(phase === 'stale' ? { name: 'Cost' } : reading),
+      caption: results[phase],
+      focus: phase,
+      code: phase === 'before' ? 'estimate' : phase,
+    },
   ];
+}
+
+function moving(name: string, phrase: string, legs: readonly Recorded<StaleEvent>[]) {
+  return { name, phrase, legs, at: legs.at(-1), motionMs: 1600 + 900 * legs.length };
 }

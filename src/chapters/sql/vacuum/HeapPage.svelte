@@ -5,6 +5,7 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import HeapView from './HeapView.svelte';
 import { openingFigure } from './opening-figure.ts';
 import { BLOATED, heapPage } from './scenario.ts';
+import { during } from './scene.ts';
 
 const player = new Player(heapPage);
 $effect(() => {
@@ -13,7 +14,8 @@ $effect(() => {
 </script>
 
 <Figure {player} question="What does an update leave behind?" storyPresses={7} hasCode={false}>
-  {#snippet stage({ state })}
-    <HeapView heap={state.heap} room={BLOATED.pages} />
+  {#snippet stage({ state: { heap }, leg })}
+    {const scene = $derived(leg ? during(leg.before.heap, heap, leg.progress) : { heap })}
+    <HeapView {...scene} room={BLOATED.pages} />
   {/snippet}
 </Figure>

@@ -7,12 +7,13 @@ import PageView from './PageView.svelte';
 
 interface Props {
   heap: Heap;
+  offsets?: readonly number[][];
   room?: number;
   written?: readonly number[] | undefined;
   /** Replaces the number of the page with a control. */
   children?: Snippet;
 }
-let { heap, room = 0, written = [], children }: Props = $props();
+let { heap, offsets, room = 0, written = [], children }: Props = $props();
 </script>
 
 <div class="ui-stack">
@@ -22,7 +23,7 @@ let { heap, room = 0, written = [], children }: Props = $props();
       {heap.oldXid > 0 ? `Transaction ${heap.oldXid} is open` : 'No old transaction'}
     </span>
   </p>
-  <PageView page={heap.page} {written} />
+  <PageView page={heap.page} {written} {offsets} />
   <FileMap {heap} {room} marked={heap.page.number} />
 </div>
 

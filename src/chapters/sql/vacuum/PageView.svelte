@@ -3,18 +3,23 @@
 // An arrow follows each ctid that leads to another version on the page.
 import { grouped } from '../../../kit/ui/format.ts';
 import type { Page, Pointer, Version } from './heap.ts';
+import { SLOTS } from './scene.ts';
 
-/** `written` has the line pointers of the versions to outline. */
-let { page, written }: { page: Page; written: readonly number[] } = $props();
+interface Props {
+  page: Page;
+  /** The line pointers of the versions to outline. */
+  written: readonly number[];
+  offsets: readonly number[][] | undefined;
+}
+let { page, written, offsets }: Props = $props();
 
 const ROW_PX = 22;
-/** The versions of the figure's table that fit in a page. A narrower table makes the drawing taller. */
-const SLOTS_MIN = 8;
 const STATUS = { live: 'live', dead: 'dead', held: 'dead, kept', pending: 'pending' };
 
-const slots = $derived(Math.max(SLOTS_MIN, page.versions.length));
-/** The column labels take the place above the last version, so there is one more place than slots. */
-const topOf = (place: number): number => (slots - place) * ROW_PX;
+/** A narrower table makes the drawing taller. */
+const slots = $derived(Math.max(SLOTS, page.versions.length));
+/** The column labels are at place -1. */
+const topOf = (place: number): number => (slots - 1 - place) * ROW_PX;
 const addressOf = ({ item }: Version): string => `(${page.number},${item})`;
 
 function pointerText(pointer: Pointer): string {
@@ -30,7 +35,7 @@ function pointerLabel(pointer: Pointer): string {
 const arrows = $derived(
   page.versions.flatMap(({ ctid }, from) => {
     const to = page.versions.findIndex((version) => addressOf(version) === ctid);
-    if (to < 0 || to === from) return [];
+    if (to < 0 || to === from || offsets?.[to]?.some(Boolean)) return [];
     const [start, end] = [topOf(from) + ROW_PX / 2 - 3, topOf(to) + ROW_PX / 2 + 3];
     return [`M0 ${start} C18 ${start} 18 ${end} 1 ${end} m5 -4 l-5 4 l5 4`];
   }),
@@ -56,26 +61,22 @@ const arrows = $derived(
       <p
         class="free ui-center ui-note"
         data-part="free"
-        style:height="{topOf(page.versions.length) - 2}px"
+        style:height="{topOf(page.versions.length - 1) - 2}px"
       >
-        {grouped(page.freeBytes)} bytes free
+        {#if !offsets}{grouped(page.freeBytes)} bytes free{/if}
       </p>
     {/if}
-    <p
-      class="columns ui-soft"
-      aria-hidden="true"
-      data-moves
-      style:transform="translateY({topOf(page.versions.length)}px)"
-    >
+    <p class="columns ui-soft" aria-hidden="true" style:top="{topOf(-1)}px">
       <span></span><span>row</span><span>xmin</span><span>xmax</span><span>ctid</span>
     </p>
     {#each page.versions as { item, xmin, xmax, ctid, text, status }, place (`${item} ${xmin}`)}
+      {const [right = 0, up = 0] = $derived(offsets?.[place] ?? [])}
       <p
         class={['version columns', { written: written.includes(item) }]}
         data-status={status}
         data-part="item-{item} {status}"
-        data-moves
-        style:transform="translateY({topOf(place)}px)"
+        data-moves={offsets ? undefined : ''}
+        style:transform="translate({110 * right}%, {topOf(place + up)}px)"
       >
         <b>{item}</b>
         <span class="ui-ellipsis">{text}</span>
@@ -97,6 +98,7 @@ const arrows = $derived(
   padding: var(--space-1) var(--space-1) 0;
   border: var(--stroke) solid var(--ink);
   border-radius: var(--radius);
+  overflow-x: clip;
 }
 
 .pointers {

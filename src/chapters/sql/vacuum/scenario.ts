@@ -4,7 +4,7 @@
 import recorded from '../../../../content/recorded/vacuum/updates.json' with { type: 'json' };
 import { defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
-import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import { counted, fileSize } from './format.ts';
 import type { Heap } from './heap.ts';
@@ -69,7 +69,12 @@ function narrate(press: Press): StepDrafts {
     case 'update-many':
       return narrateMany(press);
     case 'vacuum':
-      return narrateVacuum(before.heap, after.heap);
+      return [
+        {
+          ...vacuumResult(before.heap, after.heap),
+          ...moving('Vacuum', 'VACUUM looks for versions to remove', press.entries),
+        },
+      ];
     case 'begin':
       return [
         {
@@ -88,69 +93,72 @@ function narrate(press: Press): StepDrafts {
 }
 
 function narrateUpdate(press: Press): StepDrafts {
-  const [first] = press.entries;
+  const [first, ...others] = press.entries;
   const added = first?.event.heap.page.versions.at(-1);
-  if (!added) return [];
+  if (!first || !added) return [];
   const { dead, held } = press.after.heap.counts;
   return [
     {
       caption: sentence`${code('UPDATE')} does not overwrite the row. Transaction ${added.xmin} writes a new version, with its own ID as ${code('xmin')}.`,
-      at: first,
+      ...moving('Update', 'UPDATE writes a new version', [first]),
       focus: `item-${added.item}`,
     },
     {
       caption: sentence`The old version stays. Its ${code('xmax')} becomes ${added.xmin}, and its ${code('ctid')} points to the new version.`,
+      name: 'Old version',
+      isDetail: true,
       focus: 'item-1',
     },
     {
-      caption: `After ${press.entries.length} updates, one row has ${dead + held + 1} versions. New queries see the last one, and the other ${dead + held} are dead.`,
-      at: press.end,
+      caption: `After ${press.entries.length} updates, one row has ${dead + held + 1} versions, because UPDATE never overwrites. New queries see the last one, and the other ${dead + held} are dead.`,
+      ...moving('Repeat', 'Each update adds another version', others),
       focus: ['dead', 'held'],
     },
   ];
 }
 
-function narrateMany({ after: { heap }, end }: Press): StepDrafts {
+function narrateMany({ after: { heap }, entries }: Press): StepDrafts {
   if (heap.oldXid === 0)
     return [
       {
         caption: `After ${MANY} updates, the table still has ${counted(heap.pages, 'page')}: dead versions were removed whenever the page filled up. Now open a transaction.`,
+        ...moving('Updates', 'New versions replace the old ones', entries),
         focus: 'file',
       },
     ];
   return [
     {
       caption: `The page fills up. PostgreSQL keeps every version that was replaced after transaction ${heap.oldXid} started.`,
-      at: end,
+      ...moving('Updates', 'Each update adds a version', entries),
+      motionMs: 6000,
       focus: 'versions',
     },
     {
-      caption: `The table has grown to ${fileSize(heap.pages)} for ${counted(heap.counts.live, 'row')}. Without the open transaction, the same updates fit in ${counted(UNHINDERED.pages, 'page')}.`,
+      caption: `The table has grown to ${fileSize(heap.pages)}, because the open transaction keeps every version. Without it, the same updates fit in ${counted(UNHINDERED.pages, 'page')}.`,
+      name: 'File',
       focus: 'file',
     },
   ];
 }
 
-function narrateVacuum(before: Heap, { counts, oldXid, pages, page }: Heap): StepDrafts {
+function vacuumResult(before: Heap, { counts, oldXid, pages, page }: Heap): StepDraft {
   const removed = counted(before.counts.dead - counts.dead, 'dead version');
   if (counts.held > 0)
-    return [
-      {
-        caption: `VACUUM removes ${removed} and has to keep ${grouped(counts.held)}, because they were replaced after the open transaction ${oldXid} started.`,
-        focus: ['old', 'file'],
-      },
-    ];
+    return {
+      caption: `VACUUM removes ${removed} and has to keep ${grouped(counts.held)}, because they were replaced after the open transaction ${oldXid} started.`,
+      focus: ['old', 'file'],
+    };
   if (pages > 1)
-    return [
-      {
-        caption: `VACUUM removes ${removed}. The space can be reused, but the file keeps its ${counted(pages, 'page')}, because Ada’s row is on the last one.`,
-        focus: 'file',
-      },
-    ];
-  return [
-    {
-      caption: `VACUUM removes ${removed}, and the space is free again. Line pointer 1 now redirects to ${page.pointers[0]}, which is Ada’s live version.`,
-      focus: ['free', 'pointer-1'],
-    },
-  ];
+    return {
+      caption: `VACUUM removes ${removed}. The space can be reused, but the file keeps its ${counted(pages, 'page')}, because Ada’s row is on the last one.`,
+      focus: 'file',
+    };
+  return {
+    caption: `VACUUM removes ${removed}, and the space is free again. Line pointer 1 now redirects to ${page.pointers[0]}, which is Ada’s live version.`,
+    focus: ['free', 'pointer-1'],
+  };
+}
+
+function moving(name: string, phrase: string, legs: Press['entries']) {
+  return { name, phrase, legs, at: legs.at(-1), motionMs: 800 + 1600 * legs.length };
 }
