@@ -116,8 +116,8 @@ function arrowOf(lock: Lock, kind: Arrow['kind'], view: Scene, ring: Ring): Arro
   const [from, to] = kind === 'waiting' ? [atCircle, atBox] : [atBox, atCircle];
   const pointAt = (part: number) => move(from, [to[0] - from[0], to[1] - from[1]], part);
   const extent = view.moving?.includes(lock) ? (view.extent ?? 1) : 1;
-  const place = placeOnCycle(lock, kind, view) ?? Infinity;
-  const searched = (view.searched ?? 1) * 2 * (view.deadlock?.cycle.length ?? 0) - place;
+  const arrowCount = 2 * (view.deadlock?.cycle.length ?? 0);
+  const searched = (view.searched ?? 1) * arrowCount - placeOnCycle(lock, kind, view);
   const heldLabel = lock.mode === 'shared' ? 'shared by' : 'locked by';
   return {
     id: `${kind} ${lock.transaction} ${lock.row}`,
@@ -134,20 +134,14 @@ function arrowOf(lock: Lock, kind: Arrow['kind'], view: Scene, ring: Ring): Arro
   };
 }
 
-/**
- * Returns the number of arrows that precede this one on the cycle, if it is on the cycle. A held
- * lock is on it if the transaction before its holder is waiting for that row.
- */
-function placeOnCycle(lock: Lock, kind: Arrow['kind'], view: LockView): number | undefined {
-  const cycle = view.deadlock?.cycle ?? [];
-  const position = cycle.indexOf(lock.transaction);
-  if (position < 0) return undefined;
+/** A held lock is on the cycle if the transaction before its holder is waiting for that row. */
+function placeOnCycle(lock: Lock, kind: Arrow['kind'], { deadlock, waiting }: LockView): number {
+  const position = deadlock?.cycle.indexOf(lock.transaction) ?? -1;
+  if (!deadlock || position < 0) return Infinity;
   if (kind === 'waiting') return 2 * position;
-  const previous = cycle.at(position - 1);
-  const isAwaited = view.waiting.some(
-    (one) => one.transaction === previous && one.row === lock.row,
-  );
-  return isAwaited ? 2 * (position || cycle.length) - 1 : undefined;
+  const previous = deadlock.cycle.at(position - 1);
+  const isAwaited = waiting.some((one) => one.transaction === previous && one.row === lock.row);
+  return isAwaited ? 2 * (position || deadlock.cycle.length) - 1 : Infinity;
 }
 
 /** Returns the unit vector that is perpendicular to a line and points away from the center. */

@@ -113,7 +113,7 @@ export function statementSteps(at: Recorded<StepEvent>): StepDraft[] {
     {
       caption: statement.caption,
       name: 'Search',
-      phrase: 'The database follows the arrows',
+      phrase: 'The deadlock detector follows the arrows',
       isContinuous: true,
       motionMs: 1400 * view.deadlock.cycle.length,
       focus: view.deadlock.cycle.map(nameOf),

@@ -1,8 +1,5 @@
-// The locks as they are drawn while a statement plays. It has up to three phases:
-//
-// 1. A request travels to its row, or the transaction's locks return to their rows.
-// 2. Each lock that is granted travels to its holder.
-// 3. If the request has closed a cycle, the search for deadlocks follows the cycle.
+// The locks while a statement plays. First a request travels to its row, or released locks return to
+// theirs, and then the granted locks travel to their holders. The search for a cycle is a later step.
 
 import { ramp } from '../../../kit/draw/ramp.ts';
 import type { Lock } from '../../../kit/engine.ts';
@@ -14,35 +11,23 @@ export interface Scene extends LockView {
   readonly moving?: readonly Lock[];
   readonly extent?: number;
   /** The fraction of the cycle that the search has followed, until it has found the deadlock. */
-  readonly searched?: number;
+  readonly searched?: number | undefined;
 }
 
-export function sceneOf(player: AnyPlayer): Scene {
-  const { state, leg, entry, between, step, isMoving, isStill } = player;
-  const event = entry?.event as StepEvent | undefined;
-  if (leg && event?.type === 'lock.step') return during(event, leg.before, leg.progress);
+export function sceneOf({ state, leg, entry, between, step }: AnyPlayer): Scene {
+  if (leg && entry?.event.type === 'lock.step')
+    return { ...during(entry.event, leg.before, leg.progress), deadlock: undefined };
   if (step?.code === 'wait') return { ...state, deadlock: undefined };
-  const progress = between?.progress ?? (isMoving && !isStill ? 0 : 1);
-  if (step?.code !== 'deadlock' || progress === 1) return state;
-  return { ...state, searched: ramp(progress, [0, 0.95]) };
+  return step?.code === 'deadlock' ? { ...state, searched: between?.progress } : state;
 }
 
 function during({ transaction, step, view }: StepEvent, before: LockView, progress: number): Scene {
-  const received = step.outcome === 'granted' ? [step.lock] : 'granted' in step ? step.granted : [];
-  const turn = received.length > 0 ? 0.5 : 0.95;
-  const extent = ramp(progress, [0, turn]);
-  if (progress >= turn) {
-    const moving = view.held.filter((lock) =>
-      received.some((one) => one.transaction === lock.transaction && one.row === lock.row),
-    );
-    return { ...view, deadlock: undefined, moving, extent: ramp(progress, [turn, 0.95]) };
-  }
-  if ('lock' in step) {
-    const request = { ...step.lock };
-    return { ...before, waiting: [...before.waiting, request], moving: [request], extent };
-  }
-  const moving = [...before.held, ...before.waiting].filter(
-    (lock) => lock.transaction === transaction,
-  );
-  return { ...before, deadlock: undefined, moving, extent: 1 - extent };
+  const granted = step.outcome === 'granted' ? [step.lock] : 'granted' in step ? step.granted : [];
+  const turn = granted.length > 0 ? 0.45 : 0.8;
+  if (progress >= turn) return { ...view, moving: granted, extent: ramp(progress, [turn, 0.9]) };
+  const extent = progress / turn;
+  if ('lock' in step)
+    return { ...before, waiting: [...before.waiting, step.lock], moving: [step.lock], extent };
+  const own = [...before.held, ...before.waiting].filter((one) => one.transaction === transaction);
+  return { ...before, moving: own, extent: 1 - extent };
 }

@@ -65,10 +65,7 @@ const FAILURES: Record<LockedObject, Interleaving> = {
     steps: [
       [[T1, T2], 'Both transactions take a shared lock on Ann’s row.'],
       [[T1], 'T1 needs the row exclusively to update it, so it waits for T2’s shared lock.'],
-      [
-        [T2],
-        'Each needs the row exclusively, and waits for the other’s shared lock. This is a deadlock on a single row.',
-      ],
+      [[T2], 'Each waits to upgrade a lock that the other shares: a deadlock on a single row.'],
     ],
   },
   gap: {
@@ -105,10 +102,7 @@ const REMEDIES: Record<LockedObject, Interleaving> = {
     steps: [
       [[T1, T2], 'T1 locks the row exclusively when it reads. T2 waits, but holds no lock.'],
       [[T1, T1], 'T1 updates the row and commits, so T2 gets the lock.'],
-      [
-        [T2, T2],
-        'Both commit. T2 waited without holding a lock, and neither transaction had to upgrade one.',
-      ],
+      [[T2, T2], 'Both commit, because neither transaction had to upgrade a lock.'],
     ],
   },
   gap: {
@@ -123,10 +117,7 @@ const REMEDIES: Record<LockedObject, Interleaving> = {
     steps: [
       [[T1, T2], 'T1 takes the write lock first. T2 holds no lock, so it can wait safely.'],
       [[T1, T1, T1, T1], 'T1 reads, writes and commits, so T2 gets the write lock.'],
-      [
-        [T2, T2, T2, T2],
-        'Both commit without an error, because T2 waited for the write lock before it held any other.',
-      ],
+      [[T2, T2, T2, T2], 'Both commit, because T2 held no lock while it waited.'],
     ],
   },
 };
@@ -178,7 +169,7 @@ export const lockUpgrade = defineScenario<
       const legs = statements.splice(0, transactions.length);
       const focus = [...new Set(transactions.map(nameOf))];
       const isEnd = legs.at(-1)?.event.step.outcome === 'committed';
-      const phrase = `${focus.join(' and then ')} ${isEnd ? 'finishes' : 'requests a lock'}`;
+      const phrase = `${focus[1] ? 'Each transaction' : focus[0]} ${isEnd ? 'finishes' : 'requests a lock'}`;
       const motionMs = 800 + 800 * legs.length;
       return { caption, phrase, focus, legs, motionMs, from: legs[0], at: legs.at(-1) };
     });

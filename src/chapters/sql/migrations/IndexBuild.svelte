@@ -11,8 +11,8 @@ await prepare(indexBuild);
 import Figure from '../../../kit/ui/Figure.svelte';
 import { cssPercent } from '../../../kit/ui/format.ts';
 import IndexedTable from '../../../kit/draw/sql/IndexedTable.svelte';
-import { updateOf } from './build-lists.ts';
-import { sceneOf } from './build-motion.ts';
+import { tableOf, updateOf } from './build-lists.ts';
+import { during } from './build-motion.ts';
 import { SHOP } from './build-world.ts';
 import Writer from './Writer.svelte';
 
@@ -24,9 +24,9 @@ const STATES = [
 </script>
 
 <Figure scenario={indexBuild} question="Can a write corrupt a new index?" storyPresses={4}>
-  {#snippet stage(player)}
-    {const { now, table, index, flight, sent } = $derived(sceneOf(player))}
-    {const update = $derived(updateOf(player.state))}
+  {#snippet stage({ state, entry, leg })}
+    {const { now, index, flight, sent = 1 } = $derived(during(state, entry?.event, leg))}
+    {const update = $derived(updateOf(state))}
     <div class="stage ui-stack ui-narrow">
       <ol aria-label="State of the index">
         {#each STATES as [state, meaning], place (state)}
@@ -48,7 +48,7 @@ const STATES = [
           </li>
         {/each}
       </ol>
-      <IndexedTable --absent-width="23" {table} indexes={[index]}>
+      <IndexedTable --absent-width="23" table={tableOf(now)} indexes={[index]}>
         {#if now.position !== undefined}
           <span class="position" style:top={cssPercent(now.position, SHOP.orders)}>
             <b>saved position</b>
@@ -125,11 +125,10 @@ li[aria-current] {
   left: var(--end);
 }
 
-/* The percentages are the distances to the two columns of totals, in widths of the table. */
+/* The index's totals are 1.6 widths of the table away. */
 .flight {
-  --gap: calc(var(--between) / 2 + 5px);
   position: absolute;
-  left: calc(max(var(--x), 0) * (68% + var(--gap)) + min(var(--x), 0) * 160% - var(--gap));
+  left: calc(var(--x) * -160% - var(--between) / 2 - 5px);
   z-index: 3;
   background: var(--ink);
   color: var(--surface);

@@ -6,8 +6,7 @@ import type { updateOf } from './build-lists.ts';
 import { SHOP } from './build-world.ts';
 
 /** `sent` is the fraction of the cable that the total has traveled. */
-let { update, sent = 1 }: { update: ReturnType<typeof updateOf>; sent?: number | undefined } =
-  $props();
+let { update, sent }: { update: ReturnType<typeof updateOf>; sent: number } = $props();
 
 const status = $derived(sent < 1 ? 'pending' : update?.is);
 
@@ -24,11 +23,8 @@ const TONES = { pending: undefined, committed: 'success', aborted: 'trouble' } a
     tone={status && TONES[status]}
   />
   {#if update && status}
-    <div
-      class="cable"
-      data-update={status}
-      style:--below={1 - (sent * (update.id - 0.5)) / SHOP.orders}
-    >
+    {const below = $derived(1 - (sent * (update.id - 0.5)) / SHOP.orders)}
+    <div class="cable" data-update={status} style:--below={below}>
       <b class="shape ui-mono" data-concept={CONCEPTS[status]}>${update.total}</b>
     </div>
   {/if}

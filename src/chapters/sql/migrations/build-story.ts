@@ -39,7 +39,7 @@ const PHASES: Partial<Record<BuildEvent['type'], readonly string[]>> = {
   'batch.commit': ['Commit', 'The commit checks the batch’s reads'],
   'batch.abort': ['Commit', 'The commit checks the batch’s reads'],
   'writer.start': ['Update', 'A slow writer sends its update'],
-  'writer.commit': ['Update', 'A writer changes an order’s total'],
+  'writer.commit': ['Update', 'A writer commits a new total'],
 };
 
 export function narrate(passage: Passage<BuildAction, BuildState, BuildEvent>): StepDrafts {
@@ -50,7 +50,7 @@ export function narrate(passage: Passage<BuildAction, BuildState, BuildEvent>): 
   const stepOf = (at: Recorded<BuildEvent>): StepDraft => {
     const step = { caption: passage.describe(at), at, focus: focusOf(at.event) };
     const [name, phrase] = PHASES[at.event.type] ?? [];
-    return { ...step, name, ...(phrase && { phrase, legs: [at], motionMs: 3000 }) };
+    return { ...step, name, ...(phrase && { phrase, legs: [at], motionMs: 3400 }) };
   };
   const opening = stepOf(first);
   const { type } = first.event;
@@ -92,7 +92,7 @@ export function narrate(passage: Passage<BuildAction, BuildState, BuildEvent>): 
       name: 'Backfill',
       phrase: 'The build continues with the current totals',
       legs,
-      motionMs: Math.min(2200 * legs.length, 6000),
+      motionMs: Math.min(2400 * legs.length, 7000),
       caption: `${abort ? retry : 'The build'} read the current totals, so order ${id} has one correct entry: $${after.orders[id - 1]?.total}.`,
       focus: `order-${id}`,
       code: { name: 'retry', at: first },

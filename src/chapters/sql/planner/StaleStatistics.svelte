@@ -43,7 +43,10 @@ const PHASES = [
         </div>
       {/each}
       <div class="sides ui-equal">
-        <p class="planner ui-note" data-part="planner"><b>Planner</b></p>
+        <p class="planner ui-note" data-part="planner">
+          <b>Planner</b>
+          {state.scan ? INDEXES.map((one) => grouped(now.estimated[one])).join(' or ') : ''}
+        </p>
         <Table name="Table orders" part="table" />
       </div>
       <div class="costs ui-equal">
@@ -52,7 +55,7 @@ const PHASES = [
           <p data-part={phase}>
             <span class="ui-note">{label}</span>
             <b class={{ 'ui-bad': phase === 'stale' && keys }}>
-              {keys ? `${grouped(keys)} keys read` : '–'}
+              {keys ? `${grouped(keys)} ${keys > 1 ? 'keys' : 'key'} read` : '–'}
             </b>
           </p>
         {/each}

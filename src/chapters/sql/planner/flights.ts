@@ -18,10 +18,12 @@ export function routesOf(event: StaleEvent, before: StaleState, now: StaleState)
     sampleOf(now[kind][index]).flatMap((at) =>
       first <= at && at < end ? `${kind}-${index}-${at}` : [],
     );
-  if (event.type === 'orders.read')
-    return cells('actual', now.scan!.index, now.scan!.entries - event.keys, now.scan!.entries).map(
-      (cell) => (event.entries > 0 ? ['read', cell, 'table'] : ['actual', 'table', now.phase]),
-    );
+  if (event.type === 'orders.read') {
+    const { index, entries } = now.scan!;
+    const read = cells('actual', index, entries - event.keys, entries);
+    const route = (cell: string): Route => ['read', cell, 'table'];
+    return read.map(event.entries > 0 ? route : () => ['read', 'table', now.phase]);
+  }
   const isPlan = event.type === 'orders.plan';
   const kind = event.type === 'orders.insert' ? 'actual' : 'estimated';
   const sent = INDEXES.flatMap((index) => cells(kind, index, isPlan ? 0 : before[kind][index]));

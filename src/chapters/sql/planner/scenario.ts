@@ -104,15 +104,12 @@ function narrate(passage: Passage<StaleAction, StaleState, StaleEvent>): StepDra
   const analyzed = passage.find('orders.analyze');
   const keys = `${grouped(costs[phase] ?? 0)} keys`;
   const results = {
-    before: `The estimate was right, and the query read ${keys}: an entry and its row. Now import some orders.`,
+    before: `The planner chose the lower estimate, which was right. The query read ${keys}: an entry and its row. Now import some orders.`,
     stale: `The query read ${keys}, because the planner expected ${entriesText(estimated[index])} where there are ${grouped(actual[index])}. Run ANALYZE.`,
     analyzed: `The same query on the same rows read ${keys} instead of ${grouped(costs.stale ?? 0)}. Only the statistics have changed.`,
   };
-  const reading = moving(
-    'Read',
-    'The query reads entries and their rows',
-    passage.all('orders.read'),
-  );
+  const reads = passage.all('orders.read');
+  const reading = moving('Read', 'The query reads entries and their rows', reads);
   return [
     imported && {
       caption:
@@ -129,7 +126,7 @@ function narrate(passage: Passage<StaleAction, StaleState, StaleEvent>): StepDra
     {
       caption: sentence`From its statistics, the planner ${phase === 'stale' ? 'still ' : ''}expects ${entriesText(estimated[index])} in ${code(index)} and ${grouped(estimated[other])} in ${code(other)}, so it chooses ${code(index)}.`,
       ...moving('Plan', 'The planner compares its two estimates', [plan]),
-      focus: `estimated-${index}`,
+      focus: 'planner',
     },
     phase === 'stale' && {
       caption:

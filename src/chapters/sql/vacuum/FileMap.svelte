@@ -10,8 +10,9 @@ interface Props {
   room: number;
   /** The page that is drawn in detail. */
   marked?: number;
+  hasCounts?: boolean;
 }
-let { heap, room, marked }: Props = $props();
+let { heap, room, marked, hasCounts = true }: Props = $props();
 
 const { live, dead, held, pending } = $derived(heap.counts);
 const drawn = $derived(heap.liveEighths.length);
@@ -20,7 +21,7 @@ const drawn = $derived(heap.liveEighths.length);
 <div class="file" data-part="file" data-bare>
   <p class="ui-spread">
     <b>File: {fileSize(heap.pages)}</b>
-    <span class="ui-note">
+    <span class={['ui-note', { absent: !hasCounts }]}>
       <i class="key" style:--live="8"></i>
       {grouped(live)} live
       <i class={['key', { held: held > 0 }]} style:--dead="8"></i>

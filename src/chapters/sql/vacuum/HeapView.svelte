@@ -8,12 +8,14 @@ import PageView from './PageView.svelte';
 interface Props {
   heap: Heap;
   offsets?: readonly number[][];
+  /** The page that a statement has reached, while the counts of the file are unknown. */
+  swept?: number | undefined;
   room?: number;
   written?: readonly number[] | undefined;
   /** Replaces the number of the page with a control. */
   children?: Snippet;
 }
-let { heap, offsets, room = 0, written = [], children }: Props = $props();
+let { heap, offsets, swept, room = 0, written = [], children }: Props = $props();
 </script>
 
 <div class="ui-stack">
@@ -24,7 +26,7 @@ let { heap, offsets, room = 0, written = [], children }: Props = $props();
     </span>
   </p>
   <PageView page={heap.page} {written} {offsets} />
-  <FileMap {heap} {room} marked={heap.page.number} />
+  <FileMap {heap} {room} marked={swept ?? heap.page.number} hasCounts={swept === undefined} />
 </div>
 
 <style>

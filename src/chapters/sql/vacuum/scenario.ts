@@ -69,12 +69,7 @@ function narrate(press: Press): StepDrafts {
     case 'update-many':
       return narrateMany(press);
     case 'vacuum':
-      return [
-        {
-          ...vacuumResult(before.heap, after.heap),
-          ...moving('Vacuum', 'VACUUM looks for versions to remove', press.entries),
-        },
-      ];
+      return [{ ...vacuumResult(before.heap, after.heap), ...vacuumMotion(press) }];
     case 'begin':
       return [
         {
@@ -100,7 +95,7 @@ function narrateUpdate(press: Press): StepDrafts {
   return [
     {
       caption: sentence`${code('UPDATE')} does not overwrite the row. Transaction ${added.xmin} writes a new version, with its own ID as ${code('xmin')}.`,
-      ...moving('Update', 'UPDATE writes a new version', [first]),
+      ...moving('Update', 'UPDATE adds one version and marks another', [first]),
       focus: `item-${added.item}`,
     },
     {
@@ -129,8 +124,7 @@ function narrateMany({ after: { heap }, entries }: Press): StepDrafts {
   return [
     {
       caption: `The page fills up. PostgreSQL keeps every version that was replaced after transaction ${heap.oldXid} started.`,
-      ...moving('Updates', 'Each update adds a version', entries),
-      motionMs: 6000,
+      ...moving('Updates', 'Each update adds a version', entries, 6000),
       focus: 'versions',
     },
     {
@@ -159,6 +153,12 @@ function vacuumResult(before: Heap, { counts, oldXid, pages, page }: Heap): Step
   };
 }
 
-function moving(name: string, phrase: string, legs: Press['entries']) {
-  return { name, phrase, legs, at: legs.at(-1), motionMs: 800 + 1600 * legs.length };
+/** The picture of a single page is still unless a version leaves it. */
+function vacuumMotion({ before: { heap }, entries }: Press) {
+  const isStill = heap.pages === 1 && heap.counts.dead === 0;
+  return isStill ? {} : moving('Vacuum', 'VACUUM looks for versions to remove', entries);
+}
+
+function moving(name: string, phrase: string, legs: Press['entries'], legMs = 2400) {
+  return { name, phrase, legs, at: legs.at(-1), motionMs: legMs * legs.length };
 }

@@ -14,11 +14,12 @@ const placeIn = ({ page }: Heap, { item, xmin }: Version): number =>
 export function during(before: Heap, after: Heap, progress: number) {
   const added = after.page.versions.filter((one) => placeIn(before, one) < 0);
   const kept = before.page.versions.filter((one) => placeIn(after, one) >= 0);
-  const end = after.pages > before.pages ? 0.6 : 0.8;
-  const turn = kept.length === before.page.versions.length ? 0 : added.length > 0 ? end / 3 : end;
-  const swept = Math.floor(ramp(progress, [added.length > 0 ? end : 0, 1]) * after.pages);
+  const end = after.pages > before.pages ? 0.6 : 0.75;
+  const turn = kept.length === before.page.versions.length ? 0 : end / (added.length > 0 ? 3 : 1);
+  const reached = Math.floor(ramp(progress, [added.length > 0 ? end : 0, 1]) * after.pages);
+  const swept = after.pages > 1 ? reached : undefined;
   const join = (digits: 'liveEighths' | 'deadEighths') =>
-    after[digits].slice(0, swept) + before[digits].slice(swept);
+    after[digits].slice(0, reached) + before[digits].slice(reached);
   const [liveEighths, deadEighths] = [join('liveEighths'), join('deadEighths')];
   const file = { ...before, pages: liveEighths.length, liveEighths, deadEighths };
   if (progress < turn) {
@@ -26,14 +27,14 @@ export function during(before: Heap, after: Heap, progress: number) {
     const offsets = before.page.versions.map((one, place) =>
       kept.includes(one) ? [0, closed * (placeIn(after, one) - place)] : [gone, 0],
     );
-    return { heap: file, offsets };
+    return { heap: file, offsets, swept };
   }
-  const dropped = ramp(progress, [turn, end]) * added.length;
-  const place = kept.length + Math.floor(dropped);
-  if (dropped === added.length)
-    return { heap: after.pages > 1 ? { ...file, page: after.page } : after };
-  const landed = dropped < 1 ? kept : after.page.versions.slice(0, place);
-  const versions = [...landed, { ...after.page.versions[place]!, status: 'pending' as const }];
-  const offsets = [...landed.map(() => [0, 0]), [0, (SLOTS - 1 - place) * (1 - (dropped % 1))]];
-  return { heap: { ...file, page: { ...after.page, versions } }, offsets };
+  const dropped = ramp(progress, [turn, end]) * added.length || 0;
+  const next = added[Math.floor(dropped)];
+  if (!next) return { heap: after.pages > 1 ? { ...file, page: after.page } : after, swept };
+  const landed = dropped < 1 ? kept : after.page.versions.slice(0, placeIn(after, next));
+  const falling: Version = { ...next, xmax: 0, ctid: `(0,${next.item})`, status: 'pending' };
+  const height = (SLOTS - 1 - landed.length) * (1 - (dropped % 1));
+  const page = { ...after.page, versions: [...landed, falling] };
+  return { heap: { ...file, page }, offsets: [...landed.map(() => []), [0, height]], swept };
 }
