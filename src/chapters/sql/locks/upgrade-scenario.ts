@@ -65,7 +65,7 @@ const FAILURES: Record<LockedObject, Interleaving> = {
     steps: [
       [[T1, T2], 'Both transactions take a shared lock on Ann’s row.'],
       [[T1], 'T1 needs the row exclusively to update it, so it waits for T2’s shared lock.'],
-      [[T2], 'Each waits to upgrade a lock that the other shares: a deadlock on a single row.'],
+      [[T2], 'Both transactions wait to upgrade their shared locks: a deadlock on a single row.'],
     ],
   },
   gap: {
@@ -131,6 +131,7 @@ export const upgrade = (object: LockedObject, isFixed = false): UpgradeAction =>
   isFixed,
 });
 
+const LOCKS = { shared: 'a shared lock', exclusive: 'an exclusive lock' };
 const NOT_STARTED = 'Neither transaction has started.';
 
 export const lockUpgrade = defineScenario<
@@ -168,8 +169,9 @@ export const lockUpgrade = defineScenario<
     return interleavingOf(passage.action).steps.map(([transactions, caption]) => {
       const legs = statements.splice(0, transactions.length);
       const focus = [...new Set(transactions.map(nameOf))];
-      const isEnd = legs.at(-1)?.event.step.outcome === 'committed';
-      const phrase = `${focus[1] ? 'Each transaction' : focus[0]} ${isEnd ? 'finishes' : 'requests a lock'}`;
+      const { step } = legs.at(-1)!.event;
+      const does = 'lock' in step ? `requests ${LOCKS[step.lock.mode]}` : 'finishes';
+      const phrase = `${focus.length > 1 ? 'Each transaction' : focus[0]} ${does}`;
       const motionMs = 800 + 800 * legs.length;
       return { caption, phrase, focus, legs, motionMs, from: legs[0], at: legs.at(-1) };
     });

@@ -24,7 +24,7 @@ const PHASES = [
 ] as const;
 </script>
 
-<Figure scenario={staleStatistics} question="Which index does the planner choose?" storyPresses={3}>
+<Figure scenario={staleStatistics} question="Which index is chosen?" storyPresses={3}>
   {#snippet stage({ state: now, leg, entry })}
     {const before = $derived(leg?.before)}
     {const state = $derived(leg ? partway(leg.before, now, leg.progress) : now)}
@@ -43,11 +43,11 @@ const PHASES = [
         </div>
       {/each}
       <div class="sides ui-equal">
-        <p class="planner ui-note" data-part="planner">
+        <p class="ui-panel ui-note" style:padding-block="1px" data-part="planner">
           <b>Planner</b>
           {state.scan ? INDEXES.map((one) => grouped(now.estimated[one])).join(' or ') : ''}
         </p>
-        <Table name="Table orders" part="table" />
+        <Table name="Table" part="table" />
       </div>
       <div class="costs ui-equal">
         {#each PHASES as [phase, label] (phase)}
@@ -89,13 +89,8 @@ const PHASES = [
   gap: var(--space-3);
 }
 
-.planner {
-  padding-inline: var(--space-2);
-  border: var(--stroke) solid;
-}
-
 i > i {
-  padding: 5px;
+  padding: 3px;
   border: 1px solid var(--ink-soft);
 }
 

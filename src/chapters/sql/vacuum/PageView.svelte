@@ -35,7 +35,7 @@ function pointerLabel(pointer: Pointer): string {
 const arrows = $derived(
   page.versions.flatMap(({ ctid }, from) => {
     const to = page.versions.findIndex((version) => addressOf(version) === ctid);
-    if (to < 0 || to === from || offsets?.[to]?.some(Boolean)) return [];
+    if (to < 0 || to === from || offsets?.[from]?.some(Boolean)) return [];
     const [start, end] = [topOf(from) + ROW_PX / 2 - 3, topOf(to) + ROW_PX / 2 + 3];
     return [`M0 ${start} C18 ${start} 18 ${end} 1 ${end} m5 -4 l-5 4 l5 4`];
   }),

@@ -21,13 +21,18 @@ export function during(before: Heap, after: Heap, progress: number) {
   const join = (digits: 'liveEighths' | 'deadEighths') =>
     after[digits].slice(0, reached) + before[digits].slice(reached);
   const [liveEighths, deadEighths] = [join('liveEighths'), join('deadEighths')];
-  const file = { ...before, pages: liveEighths.length, liveEighths, deadEighths };
+  const file = {
+    ...(reached > 0 ? after : before),
+    pages: liveEighths.length,
+    liveEighths,
+    deadEighths,
+  };
   if (progress < turn) {
     const [gone, closed] = [ramp(progress, [0, turn * 0.6]), ramp(progress, [turn * 0.6, turn])];
     const offsets = before.page.versions.map((one, place) =>
       kept.includes(one) ? [0, closed * (placeIn(after, one) - place)] : [gone, 0],
     );
-    return { heap: file, offsets, swept };
+    return { heap: { ...file, page: before.page }, offsets, swept };
   }
   const dropped = ramp(progress, [turn, end]) * added.length || 0;
   const next = added[Math.floor(dropped)];

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { CORRELATED } from '../../../../src/chapters/sql/planner/facts.ts';
+import { partway, routesOf } from '../../../../src/chapters/sql/planner/flights.ts';
 import { staleStatistics } from '../../../../src/chapters/sql/planner/scenario.ts';
 import { QUERY } from '../../../../src/chapters/sql/planner/world.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
@@ -46,6 +47,25 @@ test('the import is narrated with the estimate that is wrong', () => {
       "The query read 2,002 keys, because the planner expected 1 entry where there are 1,001. Run ANALYZE.",
     ]
   `);
+});
+
+test('cells travel from the index that the engine chose, and the counts end on its own', () => {
+  const { entries } = resultOfRun(staleStatistics, actionsOf(['import', 'analyze']));
+  let before = staleStatistics.initial;
+  for (const entry of entries) {
+    const now = staleStatistics.project(before, entry);
+    expect(partway(before, now, 0.9)).toMatchObject({ scan: now.scan, costs: now.costs });
+    if (entry.event.type === 'orders.plan') expect(partway(before, now, 0.5).scan).toBeUndefined();
+    if (entry.event.type === 'orders.read') {
+      const source = entry.event.entries > 0 ? `actual-${now.scan?.index}` : 'table';
+      const routes = routesOf(entry.event, before, now);
+      expect(new Set(routes.map(([, from]) => from.replace(/-\d+$/, '')))).toEqual(
+        new Set([source]),
+      );
+      if (entry.event.keys < 30) expect(routes).toHaveLength(entry.event.keys);
+    }
+    before = now;
+  }
 });
 
 test('an index on both columns keeps the query cheap although the statistics are stale', {

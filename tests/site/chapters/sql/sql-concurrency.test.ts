@@ -201,11 +201,16 @@ describe('sql/migrations', () => {
     expect(sentencesOf(indexBuild, 'act', { do: 'race', id: 5 })).toMatchInlineSnapshot(`
       [
         "A writer updates order 5 to $96, and writes that index entry itself.",
-        "The open batch still holds $95. If it committed, order 5 would have two entries.",
         "The batch aborts instead of committing, because an order that it read has changed.",
-        "After the abort, a smaller batch reads the current totals, so order 5 has one correct entry: $96.",
+        "The batch with the stale total aborted. A smaller one read the current totals, so order 5 has one correct entry: $96.",
       ]
     `);
+  });
+
+  test('an update of a row in the open batch explains the stale entry', () => {
+    expect(sentencesOf(indexBuild, 'act', update(5)).at(-1)).toBe(
+      'The open batch still holds $95. If it committed, order 5 would have two entries.',
+    );
   });
 
   test('a statement that fails during the rename is narrated', () => {
