@@ -45,7 +45,7 @@ const PHASES = [
       <div class="sides ui-equal">
         <p class="ui-panel ui-note" style:padding-block="1px" data-part="planner">
           <b>Planner</b>
-          {state.scan ? INDEXES.map((one) => grouped(now.estimated[one])).join(' or ') : ''}
+          {state.scan ? INDEXES.map((one) => grouped(now.estimated[one])).join(' vs. ') : ''}
         </p>
         <Table name="Table" part="table" />
       </div>
