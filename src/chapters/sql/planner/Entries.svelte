@@ -56,7 +56,7 @@ svg {
   display: block;
   width: 100%;
   height: calc(
-    var(--lines) * clamp(0.2rem, min(1cqw, (var(--stage-room, 24rem) - 15.9rem) / 24), 0.5rem)
+    var(--lines) * clamp(0.2rem, min(0.9cqw, (var(--stage-room, 24rem) - 15.9rem) / 24), 0.5rem)
   );
   margin-block-start: 2px;
   overflow: visible;
