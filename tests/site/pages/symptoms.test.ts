@@ -54,7 +54,7 @@ test('every link opens on the cause', { tags: 'extended' }, async () => {
       "badDelete in operation/backups: Last night’s backup restores only 3 of the 8 orders. Restore to a later time to recover more.",
       "deadlock in sql/locks: Deadlock: T2 waits for T1, which waits for T2. Aborting one victim, here T2, breaks the cycle.",
       "gapLock in sql/locks: Both locked the gap of the missing rows, so each insert waits: a deadlock, although they share no row.",
-      "sharedLock in sql/locks: T2 now waits for T1’s shared lock. This is a deadlock on a single row.",
+      "sharedLock in sql/locks: Both transactions wait to upgrade their shared locks: a deadlock on a single row.",
       "lockWait in sql/locks: T2 waits, because Ann’s row is locked by T1. There is no cycle, so this is not a deadlock.",
       "sqliteBusy in sql/locks: This wait would be a deadlock, so SQLite fails T2’s UPDATE at once: “database is locked”.",
       "conflict in transactions/serializable: Ann aborts, because Bob wrote orders 2, 5 and 9 inside the range of the table that she read.",
