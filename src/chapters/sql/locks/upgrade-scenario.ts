@@ -40,7 +40,7 @@ type UpgradeEvent = BeginEvent | StepEvent;
 
 interface Interleaving {
   readonly programs: Programs;
-  /** Each step runs the next statement of these transactions, and then shows its sentence. */
+  /** Each step runs the next statement of these transactions. */
   readonly steps: readonly (readonly [transactions: readonly number[], sentence: string])[];
 }
 
@@ -65,7 +65,7 @@ const FAILURES: Record<LockedObject, Interleaving> = {
     steps: [
       [[T1, T2], 'Both transactions take a shared lock on Ann’s row.'],
       [[T1], 'T1 needs the row exclusively to update it, so it waits for T2’s shared lock.'],
-      [[T2], 'T2 now waits for T1’s shared lock. This is a deadlock on a single row.'],
+      [[T2], 'Both transactions wait to upgrade their shared locks: a deadlock on a single row.'],
     ],
   },
   gap: {
@@ -102,14 +102,14 @@ const REMEDIES: Record<LockedObject, Interleaving> = {
     steps: [
       [[T1, T2], 'T1 locks the row exclusively when it reads. T2 waits, but holds no lock.'],
       [[T1, T1], 'T1 updates the row and commits, so T2 gets the lock.'],
-      [[T2, T2], 'T2 commits too. Neither transaction had to upgrade a lock.'],
+      [[T2, T2], 'Both commit, because neither transaction had to upgrade a lock.'],
     ],
   },
   gap: {
     programs: [11, 12].map((id) => [locking(`upsert ${id}`, 'exclusive', `row ${id}`)]),
     steps: [
       [[T1, T2], 'An upsert by primary key locks its own row, and not the gap.'],
-      [[T1, T2], 'Both transactions commit without waiting.'],
+      [[T1, T2], 'Both commit without waiting, because each upsert locked only its own row.'],
     ],
   },
   file: {
@@ -117,7 +117,7 @@ const REMEDIES: Record<LockedObject, Interleaving> = {
     steps: [
       [[T1, T2], 'T1 takes the write lock first. T2 holds no lock, so it can wait safely.'],
       [[T1, T1, T1, T1], 'T1 reads, writes and commits, so T2 gets the write lock.'],
-      [[T2, T2, T2, T2], 'T2 commits too, and the application sees no error.'],
+      [[T2, T2, T2, T2], 'Both commit, because T2 held no lock while it waited.'],
     ],
   },
 };
@@ -131,6 +131,7 @@ export const upgrade = (object: LockedObject, isFixed = false): UpgradeAction =>
   isFixed,
 });
 
+const LOCKS = { shared: 'a shared lock', exclusive: 'an exclusive lock' };
 const NOT_STARTED = 'Neither transaction has started.';
 
 export const lockUpgrade = defineScenario<
@@ -163,11 +164,16 @@ export const lockUpgrade = defineScenario<
   opening: NOT_STARTED,
   poster: () => 1,
   prompt: 'Both transactions read Ann’s row with a shared lock, and then update it. Run them.',
-  narrate({ action, entries }) {
-    let position = 0;
-    return interleavingOf(action).steps.map(([transactions, caption]) => {
-      position += transactions.length;
-      return { caption, at: entries[position], focus: transactions.map(nameOf) };
+  narrate(passage) {
+    const statements = passage.all('lock.step');
+    return interleavingOf(passage.action).steps.map(([transactions, caption]) => {
+      const legs = statements.splice(0, transactions.length);
+      const focus = [...new Set(transactions.map(nameOf))];
+      const { step } = legs.at(-1)!.event;
+      const does = 'lock' in step ? `requests ${LOCKS[step.lock.mode]}` : 'finishes';
+      const phrase = `${focus.length > 1 ? 'Each transaction' : focus[0]} ${does}`;
+      const motionMs = 800 + 800 * legs.length;
+      return { caption, phrase, focus, legs, motionMs, from: legs[0], at: legs.at(-1) };
     });
   },
   events: {
