@@ -19,6 +19,7 @@ const IGNORED: Fields = {
   'client.write': ['names'],
   'compaction.begin': ['reason'],
   'picker.write': ['what'],
+  'race.statement': ['read', 'write'],
   'raft.drop': ['reason'],
   'shop.plan': ['reason'],
   'storage.corrupt': ['reason'],

@@ -100,13 +100,11 @@ for (const { path, id, tabsToTheRing } of FIGURES)
 test.describe('before hydration', { tag: '@long' }, () => {
   test.use({ javaScriptEnabled: false });
 
-  test('Tab reaches both clients of a race', async ({ page }) => {
+  test('the clients of a race are one tab stop', async ({ page }) => {
     await page.goto('transactions/races/');
     await page.getByRole('button', { name: 'Overlap' }).first().focus();
-    for (const name of ['Advance Ann', 'Advance Bob']) {
-      await page.keyboard.press('Tab');
-      await expect(page.locator(':focus')).toHaveText(name);
-    }
+    await page.keyboard.press('Shift+Tab');
+    await expect(page.locator(':focus')).toContainText('Advance Ann');
   });
 
   test('a cluster map is one tab stop, and names the arrow keys', async ({ page }) => {

@@ -44,7 +44,7 @@ test('every link opens on the cause', { tags: 'extended' }, async () => {
       "oldVersions in sql/vacuum: VACUUM removes 0 dead versions and has to keep 1,000, because they were replaced after the open transaction 668 started.",
       "growingLog in transactions/mvcc: No checkpoint can pass the reader, so the log cannot restart, and the file grows to 14 pages.",
       "doubleCharge in challenges/double-payment: Leader A treats the retry as a new commit, which conflicts with the first. The laptop runs the whole transfer again.",
-      "lostUpdate in transactions/races: Both transactions committed, but the credit is 130 instead of 150. Ann’s 20 was overwritten.",
+      "lostUpdate in transactions/races: Both transactions committed, but the credit is 130 instead of 150. Bob added to a stale 100, and overwrote Ann’s 20.",
       "duplicate in transactions/races: Both checks ran before either commit, so 2 users are now named crab.",
       "oldSnapshot in transactions/mvcc: A new reader sees crab at $11. The reader at 4 ignores write 5, which came after it started, so its result does not change.",
       "staleReplica in distribution/replica-lag: Ann sees Oslo, although she just saved Rome. Record 2 is still on its way to C.",

@@ -6,10 +6,6 @@ import { allChapters } from '../../../src/site/contents.ts';
 import { SHORT_PHONE } from './devices.ts';
 
 const CONTROLS_MAX = 3;
-const CONTROLS_MAX_OF: Record<string, number> = {
-  // Each of the two clients has a button that advances it.
-  'transactions/races/': 4,
-};
 const LAPTOP = { width: 1440, height: 790 };
 /** The SQL lab and the live cluster pin their playback controls instead, which their specs check. */
 const OTHER_PAGES = /^(challenges\/.+|lab\/(storage|transactions|world)\/|memory\/typescript\/)$/;
@@ -41,9 +37,7 @@ export async function checkOpeningFigure(page: Page, path: string): Promise<void
 
   if (CHAPTERS.has(path)) {
     const controls = await controlsOf(figure);
-    soft(controls.length, `controls: ${controls.join(', ')}`).toBeLessThanOrEqual(
-      CONTROLS_MAX_OF[path] ?? CONTROLS_MAX,
-    );
+    soft(controls.length, `controls: ${controls.join(', ')}`).toBeLessThanOrEqual(CONTROLS_MAX);
   }
   await page.setViewportSize(size);
 }

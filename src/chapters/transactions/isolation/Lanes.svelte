@@ -5,15 +5,24 @@
 // Cards are positioned with CSS instead of reordered in the DOM, so a dragged card stays the same
 // element. The cards share one tab stop: Left and Right select a card, and Up and Down move it.
 import { rove } from '../../../kit/draw/roving.ts';
+import { travel } from '../../../kit/draw/travel.svelte.ts';
 import { capitalize } from '../../../kit/ui/format.ts';
 import { exampleOf } from './examples.ts';
+import Person from './Person.svelte';
 import { checkedKeys, type IsolationState } from './projection.ts';
 import { moved, partOf, placed } from './schedule.ts';
 
-let { now, onreorder }: { now: IsolationState; onreorder: (order: string) => void } = $props();
+interface Props {
+  now: IsolationState;
+  /** Defined while a step moves something. Its result appears afterward. */
+  leg: { before: IsolationState; progress: number } | undefined;
+  onreorder: (order: string) => void;
+}
+let { now, leg, onreorder }: Props = $props();
 
 const uid = $props.id();
 const { plan, results, ends } = $derived(now);
+const done = $derived((leg?.before ?? now).results);
 const clients = $derived(exampleOf(plan.story).clients);
 const places = $derived(placed(plan.order));
 const programs = $derived(clients.map((client) => client.program()));
@@ -80,8 +89,9 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
     tabindex={place === tabStop ? 0 : -1}
     data-moves
     data-part={key}
-    data-done={place < results.length}
+    data-done={place < done.length}
     data-end={end}
+    style:z-index={leg && place === done.length ? 2 : undefined}
     data-dragged={dragged === key}
     style:transform="translateY(calc({place} * var(--row)))"
     onfocus={() => (focused = { client, step })}
@@ -92,8 +102,16 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
   >
     <span class="sheet">
       <span class="ui-ellipsis">{textOf(client, step)}</span>
-      <span class="result ui-soft ui-ellipsis">{results[place]}&nbsp;</span>
+      <span class="result ui-soft ui-ellipsis">{done[place]}&nbsp;</span>
     </span>
+    {#if plan.story === 'Write skew' && step === 0 && results[place]}
+      {const progress = $derived(done[place] ? undefined : leg?.progress)}
+      <span class="seen" aria-hidden="true" {@attach travel(() => progress, { from: 'ward' })}>
+        {#each { length: Number.parseInt(results[place]!) }, nth}
+          <svg viewBox="-12 35 24 33" data-node={((client + nth) % 2) + 1}><Person /></svg>
+        {/each}
+      </span>
+    {/if}
     <span class="sr-only">
       , step {place + 1} of {places.length}; press Up or Down to move it, and Left or Right to
       select another step
@@ -187,6 +205,19 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
 [data-end='refused'] .result {
   font-weight: 600;
   color: var(--c-corrupt);
+}
+
+/* A copy of the doctors whom the step found on call. */
+.seen {
+  position: absolute;
+  inset: auto 1.5rem 3px auto;
+  display: flex;
+}
+
+.seen svg {
+  width: 0.75rem;
+  fill: var(--tone);
+  stroke: none;
 }
 
 /* The area in which a touch drags the card instead of scrolling the page. */

@@ -20,62 +20,70 @@ export function narrateDoctors(passage: IsolationPassage): StepDrafts {
   const lastRead = reads.at(-1);
   if (!firstEnd || !secondEnd || !lastRead) return [];
   const [first, second] = [firstEnd, secondEnd].map(clientOf);
-  const firstCommit = { at: firstEnd, focus: partOf(firstEnd.event.at) };
+  const legs = [...passage.all('client.step'), firstEnd, secondEnd];
+  const read = { name: 'Read', legs, motionMs: 2800, at: lastRead };
+  const commit = { name: 'Commit', legs, motionMs: 4200, at: firstEnd };
   const check = {
+    name: 'Check',
+    phrase: `${second} tries to commit too`,
+    legs,
+    motionMs: 1800,
+    at: passage.find('rule.check'),
     code: { name: 'conflict set', at: secondEnd },
     focus: partOf(secondEnd.event.at),
   };
   if (lastRead.index > firstEnd.index)
     return [
-      { caption: `${first} sees two doctors on call, signs off and commits.`, ...firstCommit },
       {
+        ...commit,
+        phrase: `${first} counts, signs off and commits`,
+        caption: `${first} sees two doctors on call, signs off and commits.`,
+        focus: partOf(firstEnd.event.at),
+      },
+      {
+        ...read,
+        phrase: `${second} counts the doctors on call`,
         caption: `${second} checks after ${first} has committed, finds only one doctor on call, and stays.`,
         focus: [partOf(lastRead.event.at), 'rule'],
         code: lastRead,
       },
     ];
-  const overlap = [
+  const signOffs = passage.slice(lastRead.index + 1, firstEnd.index).all('client.step');
+  const [checked, result] = verdictOf(passage);
+  const breakpoint = secondEnd.event.end === 'refused' ? secondEnd : 'summary';
+  return [
     {
+      ...read,
+      phrase: 'Both count the doctors on call',
       caption: 'Both transactions read before either commits, so each sees two doctors on call.',
-      at: lastRead,
       focus: reads.map(({ event }) => partOf(event.at)),
     },
     {
+      ...commit,
+      phrase: signOffs[1] ? `Both sign off, and ${first} commits` : `${first} commits first`,
       caption: `${first} signs off and commits, so ${second}’s count is out of date.`,
-      at: firstEnd,
-      focus: [firstCommit.focus, partOf({ ...secondEnd.event.at, step: 0 })],
+      focus: [partOf(firstEnd.event.at), partOf({ ...secondEnd.event.at, step: 0 })],
     },
+    { ...check, caption: checked },
+    { name: 'Result', caption: result, code: breakpoint, focus: 'rule' },
   ];
-  if (secondEnd.event.end === 'refused')
+}
+
+/** Returns the sentences about the second commit's check, and about its result. */
+function verdictOf(passage: IsolationPassage): [checked: string, result: Caption | string] {
+  const [first, second] = passage.all('client.end').map(clientOf);
+  if (passage.after.finding?.holds)
     return [
-      ...overlap,
-      {
-        caption: `${second}’s commit checks both keys that ${second} read, including ${first}’s.`,
-        at: secondEnd,
-        ...check,
-      },
-      {
-        caption: `${first}’s key has changed, so serializable isolation aborts ${second}’s transaction. ${second} stays on call.`,
-        code: secondEnd,
-        focus: 'rule',
-      },
+      `${second}’s commit checks both keys that ${second} read, including ${first}’s.`,
+      `${second} read ${first}’s key, which has changed, so serializable isolation aborts ${second}’s transaction. ${second} stays on call.`,
     ];
   const why =
     passage.action.isolation === 'snapshot'
       ? 'They wrote different keys, so snapshot isolation finds no conflict.'
       : 'Read committed does not check for conflicts.';
   return [
-    ...overlap,
-    {
-      caption: `${second} signs off and commits too. ${why}`,
-      at: passage.find('rule.check') ?? secondEnd,
-      ...check,
-    },
-    {
-      caption: sentence`Each saw the other on call, so both went home: this is ${{ concept: 'corrupt', text: 'write skew' }}.`,
-      code: 'summary',
-      focus: 'rule',
-    },
+    `${second} commits too. ${why}`,
+    sentence`Each saw the other on call, and no commit checked that again, so both went home: this is ${{ concept: 'corrupt', text: 'write skew' }}.`,
   ];
 }
 
@@ -83,14 +91,18 @@ export function narrateDoctors(passage: IsolationPassage): StepDrafts {
 export function narrateSchedule(passage: IsolationPassage): StepDrafts {
   const { action, after } = passage;
   const { clients } = exampleOf(action.story);
-  const transactions = passage.all('client.end').map((ended, nth) => {
+  const transactions = passage.all('client.end').map((ended, nth, ends) => {
     const { at, end } = ended.event;
     const steps = passage.all('client.step').filter(({ node }) => node === ended.node);
     const program = clients[at.client]?.program() ?? [];
     const ran = steps.map(({ event }) => `“${program[event.at.step]?.text}” (${event.result})`);
     const conflict = passage.find('transaction.conflict', ({ node }) => node === ended.node);
     const name = clientOf(ended) ?? '';
+    const runsSteps = passage
+      .slice(ends[nth - 1]?.index ?? passage.first, ended.index)
+      .find('client.step');
     return {
+      ...(runsSteps ? { phrase: `Steps run until ${name}’s transaction ends` } : { motionMs: 0 }),
       caption: conflict
         ? sentence`${name}’s transaction aborts, because another has written ${code(text(conflict.event.key))}, which ${name} ${action.isolation === 'snapshot' ? 'also writes' : 'read'}.`
         : `${name} runs ${listText(ran)}, and then ${end === 'committed' ? 'commits' : 'rolls back'}.`,

@@ -1,89 +1,108 @@
 <script lang="ts">
-// Figure: two clients, the program that both run, and the committed rows.
+// Figure: a table, two laptops, the values that travel between them, and the program that both run.
+// A press on a laptop runs its next statement. The laptops share one tab stop.
 import Laptop from '../../../kit/draw/Laptop.svelte';
+import { rove } from '../../../kit/draw/roving.ts';
 import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Table from '../../../kit/draw/Table.svelte';
-import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';
-import { AMOUNTS, NAMES, PROGRAMS, programOf, type RaceId } from './programs.ts';
-import { type RaceView, TABLES } from './run.ts';
-import { begin, duplicateRace, isCorrect, isOver, lostUpdateRace, TOTAL } from './scenario.ts';
+import { AMOUNTS, NAMES, PROGRAMS, programOf, type RaceId, TOTAL } from './programs.ts';
+import { isCorrect, isOver, TABLES } from './run.ts';
+import { begin, duplicateRace, lostUpdateRace, step } from './scenario.ts';
+import { ARRIVAL, tilesAt } from './tiles.ts';
 
 let { race, question }: { race: RaceId; question: string } = $props();
 
-const isDuplicate = $derived(race === 'duplicate');
-const TONES: Record<string, 'success' | 'trouble'> = {
-  committed: 'success',
-  'rolled back': 'trouble',
-};
+// svelte-ignore state_referenced_locally (a figure keeps its race)
+const isDuplicate = race === 'duplicate';
+const player = new Player(isDuplicate ? duplicateRace : lostUpdateRace);
 
-function rowText({ id, name, credit, version }: RaceView['rows'][number], repair: string): string {
-  if (isDuplicate) return `user ${id}: ${name}`;
-  return `credit: ${credit}${repair === 'Version column' ? `\nversion: ${version}` : ''}`;
+const { before, progress } = $derived(player.leg ?? { before: player.state, progress: 1 });
+/** The labels change when the values arrive, and the lock changes halfway. */
+const view = $derived(progress < ARRIVAL ? before : player.state);
+const { lines, schema } = $derived(programOf(race, view.repair));
+const constraint = $derived(schema.includes('UNIQUE') ? 'UNIQUE (name)' : '');
+const holder = $derived(
+  (progress < ARRIVAL / 2 ? before : player.state).clients.findIndex(
+    ({ hasLock, write }) => hasLock && (!isDuplicate || (constraint && write !== 'rejected')),
+  ),
+);
+const lock = $derived(
+  NAMES[holder] && `${isDuplicate ? 'name' : 'row'} locked by ${NAMES[holder]}`,
+);
+
+/** The screen shows the outcome of the latest statement, and the keyboard names the next. */
+function screenOf(client: number) {
+  const { status, position, phrases, write } = view.clients[client]!;
+  const latest = phrases.at(-1) ?? (isDuplicate ? 'signs up' : `adds ${AMOUNTS[client]}`);
+  const end = latest.endsWith('violation') ? 'ROLLBACK' : 'COMMIT';
+  const next = position > lines.length ? '' : `: ${lines[position]?.sql.split(' ')[0] ?? end}`;
+  const isStuck = status === 'waiting' || write === 'rejected';
+  return {
+    name: `Advance ${NAMES[client]}${next}`,
+    stage: `${NAMES[client]} ${next ? latest.replace(/\d.* = | at version.*/, '') : status}`,
+    tone: status === 'committed' ? 'success' : isStuck ? 'trouble' : undefined,
+  } as const;
 }
 
-/** While the reader advances the requests by hand, the suggested press continues the run. */
-function actions({ buttons, run, state }: PlayerOf<typeof duplicateRace>) {
-  if (run.history.actions.at(-1)?.do !== 'step' || isOver(state)) return buttons;
-  return buttons.map((button) => ({ ...button, isSuggested: button.action.do === 'step' }));
-}
-
-function noteOf(view: RaceView): string {
-  if (isOver(view) && !isCorrect(race, view)) return `(expected ${isDuplicate ? '1 row' : TOTAL})`;
-  return programOf(race, view.repair).schema.includes('UNIQUE') ? 'UNIQUE (name)' : '(committed)';
+function advance(client: number): void {
+  const reason = player.buttons[client + 1]?.unavailable;
+  if (reason) player.notify(reason);
+  else player.act(step(client));
 }
 </script>
 
-{#snippet laptop({ clients }: RaceView, client: 0 | 1)}
-  {const { status, hasLock } = $derived(clients[client]!)}
-  {const showsLock = $derived(
-    hasLock && (!isDuplicate || clients[1 - client]!.status === 'waiting'),
-  )}
-  {const call = $derived(isDuplicate ? 'sign up' : `add ${AMOUNTS[client]}`)}
-  <Laptop
-    name={NAMES[client]}
-    {call}
-    stage={showsLock ? 'has the lock' : status}
-    tone={TONES[status]}
-  />
-{/snippet}
-
-<Figure scenario={isDuplicate ? duplicateRace : lostUpdateRace} {question} {actions}>
-  {#snippet stage({ state: view })}
-    {const statements = $derived([
-      ...programOf(race, view.repair).lines.map(({ sql }) => sql),
-      'COMMIT',
-    ])}
-    {const tone = $derived(isOver(view) && (isCorrect(race, view) ? 'ui-good' : 'ui-bad'))}
-    <div class="machines">
-      {@render laptop(view, 0)}
-      <Table name={TABLES[race]} note={noteOf(view)} part="table">
-        <p class={['rows ui-center', tone]}>
-          {view.rows.map((row) => rowText(row, view.repair)).join('\n') || 'none committed'}
-        </p>
-      </Table>
-      {@render laptop(view, 1)}
+<Figure {player} {question} actions={({ buttons }) => buttons.slice(0, 1)}>
+  {#snippet stage()}
+    <div class="scene">
+      <div class={['store', { lock }]}>
+        <Table name={TABLES[race]} note={lock ?? constraint} part="table">
+          {#if isOver(view) && !isCorrect(race, view)}
+            <b class="ui-bad">expected {isDuplicate ? '1 row' : TOTAL}</b>
+          {:else}<b>{isDuplicate ? (view.rows[0] ? 'name' : 'no rows') : 'credit'}</b>{/if}
+        </Table>
+      </div>
+      {#each NAMES as name, client (name)}
+        {const { read, write } = $derived(view.clients[client]!)}
+        <button
+          class="ui-pressable"
+          type="button"
+          tabindex={client === 0 ? 0 : -1}
+          onkeydown={(event) => rove(event, event.currentTarget.parentElement!, 'row')}
+          onclick={() => advance(client)}
+        >
+          <Laptop call="" {...screenOf(client)} />
+          {#if read && !isDuplicate}
+            <b class="sum ui-equal">
+              <span>+ {AMOUNTS[client]} =</span>
+              <span>{typeof write === 'object' ? write['credit'] : ''}</span>
+            </b>
+          {/if}
+        </button>
+      {/each}
+      {#each tilesAt(race, before, player.state, progress) as tile (tile.id)}
+        {#if tile.opacity !== 0}
+          <p
+            class="tile shape ui-center"
+            data-concept={tile.concept}
+            style="left: {tile.x}%; --y: {tile.y}; opacity: {tile.opacity ?? 1}"
+          >
+            <span class="ui-label">{tile.label}</span>
+            <b class="ui-mono">{tile.text}</b>
+            {tile.note}
+          </p>
+        {/if}
+      {/each}
     </div>
-    <ol data-part="program">
-      {#each statements as sql, line (sql)}
-        <li>
-          <Statement text={sql} />
-          <div class="results">
-            {#each view.clients as { phrases, position, status }, client (client)}
-              {const showsRead = $derived(line === 0 && phrases[0])}
-              {const isNext = $derived(position === line && status !== 'waiting' && !showsRead)}
-              {const phrase = $derived(isNext ? 'runs this next ▴' : phrases[line])}
-              <p data-part="{NAMES[client]}-{line}" class={{ 'ui-soft': isNext }}>
-                {#if phrase}<b>{NAMES[client]}</b> {phrase}{/if}
-              </p>
-            {/each}
-          </div>
-        </li>
+    <ol class="ui-stack" data-part="program">
+      {#each [...lines.map(({ sql }) => sql), 'COMMIT'] as text, line (line)}
+        <li data-part="line-{line}"><Statement {text} /></li>
       {/each}
     </ol>
   {/snippet}
-  {#snippet controls(player)}
+  {#snippet controls()}
     <SelectField
       label="Repair"
       options={Object.keys(PROGRAMS[race])}
@@ -94,44 +113,98 @@ function noteOf(view: RaceView): string {
 </Figure>
 
 <style>
-.machines {
+.scene {
+  --trip: calc(6.25rem + var(--stage-spare) / 2);
+  position: relative;
   display: grid;
-  grid-template-columns: 1fr minmax(10.75rem, 1.5fr) 1fr;
-  gap: 2%;
-  margin-block-end: var(--space-3);
+  grid-template: calc(var(--trip) + 2.25rem) 5.25rem / 1fr 1fr;
+  gap: 0 4%;
+  container-type: inline-size;
 }
 
-.rows {
-  height: 2.75rem;
-  font: 700 1.125rem / 1.2 var(--font-mono);
-  white-space: pre-line;
+.store {
+  grid-column: 1 / -1;
+  align-self: start;
+  margin-inline: 8%;
 }
 
-/* The height of the longest program. */
-ol {
-  min-height: 14.25rem;
+.store b {
+  display: block;
+  height: 3.625rem;
+  font-size: var(--text-label);
+  line-height: 1;
+  text-align: center;
 }
 
-.results {
-  display: flex;
-  justify-content: space-between;
-  gap: var(--space-2);
-  min-height: 1.25rem;
-  margin-block: 5px;
-  font-size: clamp(var(--text-min), 3.2cqw, var(--text-ui));
+.lock {
+  box-shadow: 0 5px 0 var(--ink);
+}
+
+button {
+  position: relative;
+}
+
+button :global(.screen) {
+  padding-block-start: 2.625rem;
+  margin-inline: 1.5%;
+}
+
+button :global(.keyboard) {
+  font-weight: 600;
   line-height: 1.25rem;
+  color: var(--accent);
 }
 
-.results p {
-  padding-inline: 2px;
+.sum {
+  position: absolute;
+  inset: 0.375rem 8% auto 36%;
+  font-size: clamp(var(--text-label), 3.8cqw, 1.25rem);
+  line-height: 2.25rem;
+  text-align: center;
 }
 
-.results p:first-child {
-  flex: none;
-  max-width: 50%;
+.tile {
+  position: absolute;
+  top: calc(2.625rem + var(--y) * var(--trip));
+  width: 14%;
+  height: 2.25rem;
+  translate: -50%;
+  border-radius: var(--radius);
+  font: var(--text-min) / 1 var(--font-ui);
+  text-align: center;
+  pointer-events: none;
 }
 
-.results p:last-child {
-  text-align: end;
+.tile[data-concept='lost'] {
+  --tone: var(--wrong);
+  color: var(--wrong);
+}
+
+.tile b {
+  font-size: clamp(0.875rem, 4.2cqw, 1.25rem);
+}
+
+.tile span {
+  inset: -1.125rem -1rem auto;
+  color: var(--tone);
+}
+
+/* Reserves the height of the longest program. */
+ol {
+  --gap: 3px;
+  --text-ui: var(--text-label);
+  align-content: start;
+  min-height: 8.5rem;
+  margin-block-start: var(--space-3);
+}
+
+@container figure (width >= 40rem) {
+  ol {
+    min-height: 6.625rem;
+  }
+
+  li :global(.text) {
+    white-space: normal;
+  }
 }
 </style>

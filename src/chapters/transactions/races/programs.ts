@@ -6,6 +6,7 @@ import type { QueryResult } from './locking-transaction.ts';
 export const NAMES = ['Ann', 'Bob'] as const;
 export const CREDIT = 100;
 export const AMOUNTS = [20, 30] as const;
+export const TOTAL = CREDIT + AMOUNTS[0] + AMOUNTS[1];
 
 /** The values of a statement's `:name` placeholders. */
 export type Variables = Record<string, number>;

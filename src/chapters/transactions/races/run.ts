@@ -3,21 +3,27 @@
 import { FerrisError, LockManager, type Store } from '../../../kit/engine.ts';
 import { openDatabase } from '../../../kit/worlds/sql/recorded-connection.ts';
 import { LockingTransaction, type QueryResult } from './locking-transaction.ts';
-import { NAMES, programOf, type RaceId, Request } from './programs.ts';
+import { NAMES, programOf, type RaceId, Request, TOTAL } from './programs.ts';
+
+export type Row = QueryResult['rows'][number];
 
 export interface ClientView {
   readonly position: number;
   readonly status: 'ready' | 'running' | 'waiting' | 'committed' | 'rolled back';
   readonly hasLock: boolean;
-  /** The latest outcome of each line. */
+  /** The outcome of each line, up to the latest statement. */
   readonly phrases: readonly string[];
+  /** The result of the latest SELECT. */
+  readonly read?: readonly Row[];
+  /** The row that the transaction has written, or the reason that its write has had no effect. */
+  readonly write?: Row | 'waiting' | 'rejected' | undefined;
 }
 
 export interface RaceView {
   readonly repair: string;
   readonly clients: readonly ClientView[];
   /** The committed rows. */
-  readonly rows: QueryResult['rows'];
+  readonly rows: readonly Row[];
   /** Whether a request has had to wait, retry or roll back. */
   readonly hasCollided: boolean;
 }
@@ -30,7 +36,18 @@ export interface StatementEvent {
   readonly view: RaceView;
 }
 
+export type RaceEvent = StatementEvent | { readonly type: 'race.begin'; readonly view: RaceView };
+
+/** Undefined if the statement waits for a lock. */
+type Outcome = QueryResult | 'duplicate' | undefined;
+
 export const TABLES: Record<RaceId, string> = { 'lost-update': 'customers', duplicate: 'users' };
+
+export const isOver = ({ clients }: RaceView): boolean =>
+  clients.every(({ status }) => status === 'committed' || status === 'rolled back');
+
+export const isCorrect = (race: RaceId, { rows }: RaceView): boolean =>
+  race === 'duplicate' ? rows.length === 1 : rows[0]?.['credit'] === TOTAL;
 
 export class RaceRun {
   readonly repair: string;
@@ -83,6 +100,8 @@ export class RaceRun {
     const ended = sql === 'COMMIT' ? 'committed' : 'rolled back';
     const { phrases } = running.view;
     running.view = {
+      ...running.view,
+      ...(!request.isDone && this.#effectOf(client, sql, outcome)),
       position: request.position,
       status: request.isDone ? ended : outcome ? 'running' : 'waiting',
       hasLock: this.#locks.held.some(({ transaction }) => transaction === client),
@@ -90,9 +109,19 @@ export class RaceRun {
     };
     return { type: 'race.statement', client, line, phrase, view: this.view };
   }
+
+  /** Returns what a statement other than COMMIT or ROLLBACK has read or written. */
+  #effectOf(client: number, sql: string, outcome: Outcome): Partial<ClientView> {
+    if (sql.startsWith('SELECT'))
+      return typeof outcome === 'object' ? { read: outcome.rows, write: undefined } : {};
+    if (outcome === undefined) return { write: 'waiting' };
+    if (outcome === 'duplicate' || outcome.rowCount === 0) return { write: 'rejected' };
+    const { rows } = this.#clients[client]!.tx.query(`SELECT * FROM ${this.#table}`)!;
+    return { write: rows.find(({ id }) => id === client + 1) ?? rows[0] };
+  }
 }
 
-function outcomeOf(tx: LockingTransaction, sql: string): QueryResult | 'duplicate' | undefined {
+function outcomeOf(tx: LockingTransaction, sql: string): Outcome {
   if (sql === 'COMMIT' || sql === 'ROLLBACK') {
     tx.end(sql);
     return { rows: [], rowCount: 0 };

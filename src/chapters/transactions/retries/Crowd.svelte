@@ -38,7 +38,7 @@ function nextButton() {
   storyPresses={2}
   actions={() => [nextButton()]}
 >
-  {#snippet stage()}<CrowdStage state={player.state} />{/snippet}
+  {#snippet stage()}<CrowdStage {player} />{/snippet}
   {#snippet controls()}
     <label class="ui-field">
       <span>Think time <b>{thinkMs} ms</b></span>

@@ -1,32 +1,42 @@
 <script lang="ts">
 // The stage of the contention figure: a timeline with a row per client and a bar per attempt, from
-// its read to its commit or abort. The totals are below it.
+// its read to its commit or abort. A bar is dashed while it grows.
+import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { type Attempt, CLIENTS } from './crowd.ts';
-import {
-  busyPercent,
-  type CrowdState,
-  isSlow,
-  partOf,
-  queueWaitMs,
-  WINDOW_MS,
-} from './scenario.ts';
+import { busyPercent, type crowd, isSlow, partOf, queueWaitMs, WINDOW_MS } from './scenario.ts';
 
-let { state: now }: { state: CrowdState } = $props();
+let { player }: { player: PlayerOf<typeof crowd> } = $props();
 
-const startMs = $derived(Math.max(0, now.nowMs - WINDOW_MS));
+const { between, cursor, run } = $derived(player);
+const { first, end } = $derived(run.spans.findLast((span) => span.first < cursor) ?? run.spans[0]!);
+/** An attempt is traced when it ends, so those in progress come from later events. */
+const attempts = $derived(
+  run.entries.slice(first, end).flatMap(({ event }) => (event.type === 'client.try' ? event : [])),
+);
+const nowMs = $derived.by(() => {
+  if (!between) return player.state.nowMs;
+  const fromMs = between.step.index === 0 ? 0 : between.before.nowMs;
+  return fromMs + between.progress * (between.after.nowMs - fromMs);
+});
+const ended = $derived(attempts.filter(({ endedMs }) => endedMs <= nowMs));
+const now = $derived(between ? player.stateAt(first + 1 + ended.length) : player.state);
+const startMs = $derived(Math.max(0, nowMs - WINDOW_MS));
+/** Includes bars that have no width yet, so that a step can highlight them before they appear. */
+const bars = $derived(
+  attempts.filter((one) => one.endedMs > startMs && one.beganMs < nowMs + WINDOW_MS),
+);
 /** A vertical line at each commit. Atomic adds read nothing, so a commit invalidates none of them. */
 const commitLines = $derived(
-  now.recent
-    .filter(({ isCommitted }) => isCommitted && now.setup.program !== 'add')
+  ended
+    .filter((one) => one.isCommitted && one.endedMs > startMs && now.setup.program !== 'add')
     .map(({ endedMs }) => `M${endedMs} 0V${CLIENTS}`)
     .join(''),
 );
-const placeOf = ({ client, beganMs, endedMs }: Attempt) => ({
-  x: beganMs,
-  y: client + 0.14,
-  width: endedMs - beganMs,
-  height: 0.72,
-});
+
+function conceptOf({ endedMs, isCommitted }: Attempt): string {
+  if (endedMs > nowMs) return 'volatile';
+  return isCommitted ? 'version' : 'aborted';
+}
 </script>
 
 <p class="ui-spread ui-note">
@@ -37,11 +47,15 @@ const placeOf = ({ client, beganMs, endedMs }: Attempt) => ({
 <div class="chart" data-part="attempts">
   <svg viewBox="0 0 {WINDOW_MS} {CLIENTS}" preserveAspectRatio="none" aria-hidden="true">
     <g transform="translate({-startMs})">
-      {#each now.recent as one (`${one.client} ${one.beganMs}`)}
+      {#each bars as one (partOf(one))}
         <rect
+          class="shape"
           data-part={partOf(one)}
-          data-concept={one.isCommitted ? 'version' : 'aborted'}
-          {...placeOf(one)}
+          data-concept={conceptOf(one)}
+          x={one.beganMs}
+          y={one.client + 0.14}
+          width={Math.max(Math.min(one.endedMs, nowMs) - one.beganMs, 0)}
+          height="0.72"
         />
       {/each}
       <path d={commitLines} />
@@ -81,18 +95,9 @@ path {
   stroke: var(--x-committed);
 }
 
-rect {
-  fill: var(--tone);
-}
-
-/* The stroke keeps a short attempt visible on a phone. */
-rect[data-concept='version'] {
-  stroke: var(--tone);
-}
-
 rect[data-concept='aborted'] {
-  fill: none;
   stroke: var(--line-strong);
+  stroke-width: 1px;
 }
 
 /* An outline would be stretched with the drawing, so a highlighted bar gets a stroke instead. */

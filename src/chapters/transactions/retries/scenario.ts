@@ -30,8 +30,6 @@ const LONG_MS: readonly number[] = [20, 50, 100];
 export interface CrowdState {
   readonly setup: CrowdSetup;
   readonly nowMs: number;
-  /** The attempts that ended within the window, in order of completion. */
-  readonly recent: readonly Attempt[];
   readonly committed: number;
   readonly aborted: number;
   /** The time that the store has spent serving requests. */
@@ -56,9 +54,9 @@ export const PROGRAM_NAMES: Readonly<Record<Program, string>> = {
 };
 
 const STRATEGIES: Readonly<Record<Program, string>> = {
-  pauses: 'pause before a retry',
-  'at-once': 'retry immediately',
-  add: 'add without reading',
+  pauses: 'With backoff',
+  'at-once': 'Without backoff',
+  add: 'With an add that reads nothing',
 };
 
 const EVENTS: Descriptions<CrowdEvent, CrowdState> = {
@@ -71,7 +69,7 @@ const EVENTS: Descriptions<CrowdEvent, CrowdState> = {
       : sentence`${attempt}: ${{ concept: 'aborted' }}, because the counter changed after the read.`;
   },
   'crowd.end': ({ counter }, { state }) =>
-    `In one second, clients that ${STRATEGIES[state.setup.program]} count ${counter} clicks, and ${state.aborted || 'no'} attempts abort. ${loadText(state)}`,
+    `${STRATEGIES[state.setup.program]}, one second yields ${counter} clicks, and ${state.aborted || 'no'} attempts abort${state.aborted ? ' after a stale read' : ''}. ${loadText(state)}`,
 };
 
 export const crowd = defineScenario<Context<CrowdEvent>, CrowdAction, CrowdState, CrowdEvent>({
@@ -121,7 +119,6 @@ function begun(setup: CrowdSetup): CrowdState {
   return {
     setup,
     nowMs: 0,
-    recent: [],
     committed: 0,
     aborted: 0,
     busyMs: 0,
@@ -137,11 +134,9 @@ function project(state: CrowdState, { event }: Recorded<CrowdEvent>): CrowdState
     return { ...state, nowMs: RUN_MS, busyMs, counter: event.counter };
   const { client, beganMs, endedMs, isCommitted } = event;
   const { thinkMs, longMs = thinkMs, requestMs = REQUEST_MS[0] } = state.setup;
-  const recent = state.recent.filter((one) => one.endedMs > endedMs - WINDOW_MS);
   return {
     ...state,
     nowMs: endedMs,
-    recent: [...recent, event],
     committed: state.committed + (isCommitted ? 1 : 0),
     aborted: state.aborted + (isCommitted ? 0 : 1),
     busyMs,
@@ -152,55 +147,72 @@ function project(state: CrowdState, { event }: Recorded<CrowdEvent>): CrowdState
 /** Returns the name by which a step highlights the bar of an attempt. */
 export const partOf = ({ client, beganMs }: Attempt): string => `attempt-${client}-${beganMs}`;
 
-/** Returns the commit that invalidated the most attempts, followed by those attempts. */
+/** Returns the commit after the first that invalidated the most attempts, and then those attempts. */
 function costliestCommit(attempts: readonly Attempt[]): Attempt[] {
   const invalidatedBy = ({ endedMs }: Attempt) =>
     attempts.filter((one) => !one.isCommitted && one.beganMs < endedMs && endedMs < one.endedMs);
   const [group = []] = attempts
-    .filter(({ isCommitted }) => isCommitted)
+    .filter(({ isCommitted }, nth) => isCommitted && nth > 0)
     .map((commit) => [commit, ...invalidatedBy(commit)])
     .sort((a, b) => b.length - a.length);
   return group.length > 1 ? group : [];
 }
 
+/** Returns a step in which the clock runs until an attempt ends, or else to the end of the run. */
+function running(name: string, phrase: string, at?: Recorded<Attempt>) {
+  return { name, phrase, at, isContinuous: true, motionMs: 3000, focus: 'attempts' };
+}
+
 function narrate(passage: Passage<CrowdAction, CrowdState, CrowdEvent>): StepDrafts {
   const { thinkMs, program, longMs } = passage.action;
   const attempts = passage.all('client.try');
-  const shown = attempts.findLast(({ event }) => event.endedMs <= WINDOW_MS);
+  const lastBy = (ms: number) => attempts.findLast(({ event }) => event.endedMs <= ms);
+  const shown = lastBy(Math.max(WINDOW_MS, 4 * thinkMs));
   const end = passage.find('crowd.end');
   if (!shown || !end) return [];
-  const total = { caption: passage.describe(end), focus: 'totals', code: 'summary' };
-  const start = { at: shown, motionMs: 3000, focus: 'attempts' };
+  const rest = running('Total', 'The rest of the second plays faster');
+  const total = { ...rest, caption: passage.describe(end), focus: 'totals', code: 'summary' };
   if (program === 'add') {
     const caption = 'Each client sends an atomic add, which reads nothing and so cannot conflict.';
-    return [{ ...start, caption, code: shown }, total];
+    return [{ ...running('Add', 'Clients think, and send an add', shown), caption }, total];
   }
   const aborts = attempts.filter(({ event }) => !event.isCommitted);
   const long = attempts.filter(({ event }) => longMs && event.client === 0);
   const starved = long.filter(({ event }) => !event.isCommitted);
-  const { recent } = passage.stateAfter(shown);
-  const [winner, ...losers] = costliestCommit(recent);
-  const [mostRetried] = aborts
-    .filter(({ event }) => event.number > 1 && recent.includes(event))
-    .sort((a, b) => b.event.number - a.event.number);
-  const read = `Each client reads the counter, thinks for ${thinkMs} ms, and then tries to commit the new value.`;
   if (starved[0]) {
     const caption = `Other clients commit while the top one thinks for ${longMs} ms. Within a second, ${starved.length} of its ${long.length} attempts will abort.`;
     const focus = starved.map(({ event }) => partOf(event));
     const at = starved.find(({ event }) => event.endedMs > WINDOW_MS) ?? shown;
-    return [{ ...start, caption, at, focus, code: starved[0] }, total];
+    const thinking = running('Think', `The top client thinks for ${longMs} ms`, at);
+    return [{ ...thinking, caption, focus, code: starved[0] }, total];
   }
+  const upTo = ({ index }: Recorded<Attempt>) =>
+    attempts.flatMap((one) => (one.index <= index ? one.event : []));
+  const [winner, ...losers] = costliestCommit(upTo(shown));
+  const lostMs = losers.at(-1)?.endedMs ?? shown.event.endedMs;
+  const soonMs = lostMs + Math.max(WINDOW_MS / 3, 2 * thinkMs);
+  const [mostRetried] = aborts
+    .filter(({ event }) => event.number > 1 && lostMs < event.endedMs && event.endedMs < soonMs)
+    .sort((a, b) => b.event.number - a.event.number);
   return [
-    { ...start, caption: read, focus: recent.slice(0, 1).map(partOf), code: 'read' },
+    {
+      ...running(
+        'Read',
+        'Clients read, think, and try to commit',
+        lastBy(winner?.beganMs ?? lostMs),
+      ),
+      caption: `Each client reads the counter, thinks for ${thinkMs} ms, and then tries to commit the new value.`,
+      code: 'read',
+    },
     winner && {
+      ...running('Conflict', 'One client commits while others think', lastBy(lostMs)),
       caption: `When one client commits, ${plural(losers.length, 'other client')} ${losers.length === 1 ? 'has' : 'have'} already read the old value, and must abort.`,
       focus: [winner, ...losers].map(partOf),
-      code: aborts.find(({ event }) => losers.includes(event)),
     },
     mostRetried && {
+      ...running('Retry', 'After an abort, a client tries again', mostRetried),
       caption: `After an abort, a client retries at once${program === 'pauses' ? ', and backs off if it keeps aborting' : ''}. This one aborts ${mostRetried.event.number} times in a row.`,
-      focus: recent
-        .slice(0, recent.indexOf(mostRetried.event) + 1)
+      focus: upTo(mostRetried)
         .filter(({ client }) => client === mostRetried.event.client)
         .slice(-mostRetried.event.number)
         .map(partOf),

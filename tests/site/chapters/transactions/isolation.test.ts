@@ -166,8 +166,14 @@ test('serializable isolation aborts whichever doctor commits second', () => {
   expect(
     sentencesAfter(isolation, (player) => playWith(player, changed)).at(-1),
   ).toMatchInlineSnapshot(
-    `"Bob’s key has changed, so serializable isolation aborts Ann’s transaction. Ann stays on call."`,
+    `"Ann read Bob’s key, which has changed, so serializable isolation aborts Ann’s transaction. Ann stays on call."`,
   );
+});
+
+test.each(LEVELS)('a doctor who counts one is the only doctor on call: %s', (level) => {
+  const state = stateOf('Write skew', level, 'bbbaaa');
+  expect(state.results[3]).toBe('1 of 2');
+  expect(doctorsOf(state).map(({ isHome }) => isHome)).toEqual([false, true]);
 });
 
 test('the calendar shows each scan, and the status of each booking', () => {

@@ -4,14 +4,15 @@ import { expect, test } from 'vitest';
 import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
 import { lockMissingRow } from '../../../../src/chapters/transactions/races/predictions.ts';
 import { PROGRAMS, type RaceId } from '../../../../src/chapters/transactions/races/programs.ts';
+import { isCorrect, RaceRun } from '../../../../src/chapters/transactions/races/run.ts';
 import {
   begin,
   duplicateRace,
-  isCorrect,
   lostUpdateRace,
   overlap,
   step,
 } from '../../../../src/chapters/transactions/races/scenario.ts';
+import { ARRIVAL, tilesAt } from '../../../../src/chapters/transactions/races/tiles.ts';
 import { Committer } from '../../../../src/kit/engine.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
@@ -49,6 +50,76 @@ test('a commit resumes the statement that was waiting for it', () => {
     [
       "Bob commits.",
       "Ann locks and reads 130.",
+    ]
+  `);
+});
+
+const EXTENDED = { tags: 'extended' } as const;
+const REPAIRS = (['lost-update', 'duplicate'] as const).flatMap((race) =>
+  Object.keys(PROGRAMS[race]).map((repair) => [race, repair] as const),
+);
+
+/** Returns each distinct statement of every order, with the state before it. */
+function everyStatement(race: RaceId, repair: string) {
+  const start = new RaceRun(race, repair).view;
+  const all = everyRun(race, repair).flatMap(({ events }) =>
+    events.map((event, nth) => ({ ...event, before: events[nth - 1]?.view ?? start })),
+  );
+  return new Map(all.map((one) => [JSON.stringify(one), one])).values();
+}
+
+test.each(REPAIRS)('%s, %s: the tiles show what each statement did', EXTENDED, (race, repair) => {
+  for (const { client, phrase, before, view } of everyStatement(race, repair)) {
+    const tiles = tilesAt(race, before, view, 1).filter(({ opacity }) => opacity !== 0);
+    const stored = tiles.filter(({ y, concept }) => y === 0 && concept === 'committed');
+    expect(stored.map(({ text }) => text)).toEqual(
+      view.rows.map(({ name, credit }) => String(name ?? credit)),
+    );
+    const own = tiles.filter(({ id }) => id.split('-')[1] === String(client));
+    expect(own.some(({ y }) => 0 < y && y < 1)).toBe(phrase.startsWith('waits'));
+    const read = phrase.match(/reads (\d+)/)?.[1];
+    if (read) expect(own[0]).toMatchObject({ text: read, y: 1 });
+    const total = phrase.match(/= (\d+)/)?.[1];
+    const sent = tilesAt(race, before, view, 0).find(({ id }) => id === `write-${client}`);
+    if (total) expect([sent?.text, own.at(-1)?.text]).toEqual([total, total]);
+    if (/updates no row|violation|inserts nothing/.test(phrase))
+      expect(own.at(-1)).toMatchObject({ concept: 'lost', y: 1 });
+    const isLost = view.clients.every(({ status }) => status === 'committed');
+    expect(tiles.some(({ label }) => label === 'overwritten')).toBe(
+      race === 'lost-update' && isLost && !isCorrect(race, view),
+    );
+  }
+});
+
+test.each(REPAIRS)(
+  '%s, %s: no tile covers another, except as a read leaves it',
+  EXTENDED,
+  (race, repair) => {
+    for (const { before, view } of everyStatement(race, repair))
+      for (let progress = 0; progress <= ARRIVAL; progress += 0.02) {
+        const tiles = tilesAt(race, before, view, progress).filter(
+          ({ id, y, opacity }) => opacity !== 0 && !(id.startsWith('read') && y < 0.4),
+        );
+        const covered = tiles.flatMap((a, nth) =>
+          tiles
+            .slice(nth + 1)
+            .filter((b) => Math.abs(a.x - b.x) < 13.9 && Math.abs(a.y - b.y) < 0.35)
+            .map((b) => `${a.id} and ${b.id}`),
+        );
+        expect(covered).toEqual([]);
+      }
+  },
+);
+
+test('the opening names the stale read, and the update that it overwrites', () => {
+  expect(
+    sentencesAfter(lostUpdateRace, (player) => player.act({ do: 'overlap' })),
+  ).toMatchInlineSnapshot(`
+    [
+      "Each request reads 100, and computes the total.",
+      "Ann writes 100 + 20 = 120 and commits.",
+      "Bob writes 100 + 30 = 130, although the credit is now 120.",
+      "Both transactions committed, but the credit is 130 instead of 150. Bob added to a stale 100, and overwrote Ann’s 20.",
     ]
   `);
 });

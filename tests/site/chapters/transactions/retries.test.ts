@@ -9,6 +9,7 @@ import {
 } from '../../../../src/chapters/transactions/retries/scenario.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { Agenda } from '../../../../src/kit/worlds/agenda.ts';
+import { framesOf } from '../frames.ts';
 import { eventCaptions } from '../sentences.ts';
 
 test('the agenda is ordered by time and preserves insertion order on ties', () => {
@@ -68,6 +69,22 @@ test('throughput falls as think time grows', () => {
   const committed = THINK_MS.map((ms) => resultOfRun(crowd, [runOf(ms)]).state.committed);
   expect(committed).toEqual(committed.toSorted((a, b) => b - a));
 });
+
+test.each(PROGRAMS)(
+  'the clock advances under every phrase: %s',
+  { tags: 'extended' },
+  (program) => {
+    for (const ms of THINK_MS) {
+      const frames = framesOf(crowd, (player) => player.actInstead([runOf(ms, program)]));
+      const timesMs = [
+        0,
+        ...new Map(frames.map(({ step, state }) => [step, state.nowMs])).values(),
+      ];
+      expect(timesMs).toEqual([...new Set(timesMs)].toSorted((a, b) => a - b));
+      expect(timesMs.length).toBeGreaterThan(2);
+    }
+  },
+);
 
 test('add conflicts with no other add', () => {
   for (const ms of THINK_MS) expect(resultOfRun(crowd, [runOf(ms, 'add')]).state.aborted).toBe(0);
