@@ -61,6 +61,7 @@ const ACTIONS: readonly (readonly [string, string, object])[] = [
   ['tree/block-cache', '.block > [data-action*="040"]', { do: 'get', key: 'order 040' }],
   ['tree/pages', '[data-part="key-63"]', { do: 'find', key: 63 }],
   ['tree/memtable', '.card:has-text("lobster")', { do: 'get', key: 'lobster' }],
+  ['transactions/races', 'button:has-text("Advance Bob")', { do: 'step', client: 1 }],
   ['distribution/ranges', '.tile:has-text("hen")', { do: 'read', key: 'hen' }],
   ['sql/indexes', '.cells > :nth-child(2)', { do: 'choose', customer: 15 }],
   ['sql/migrations', '[data-part="order-6 read"]', { do: 'race', id: 6 }],

@@ -107,8 +107,8 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
     {#if plan.story === 'Write skew' && step === 0 && results[place]}
       {const progress = $derived(done[place] ? undefined : leg?.progress)}
       <span class="seen" aria-hidden="true" {@attach travel(() => progress, { from: 'ward' })}>
-        {#each { length: Number.parseInt(results[place]!) }, nth}
-          <svg viewBox="-12 35 24 33" data-node={((client + nth) % 2) + 1}><Person /></svg>
+        {#each results[place] === '2 of 2' ? [0, 1] : [client] as doctor (doctor)}
+          <svg viewBox="-12 35 24 33" data-node={doctor + 1}><Person /></svg>
         {/each}
       </span>
     {/if}

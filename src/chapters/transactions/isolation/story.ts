@@ -25,9 +25,9 @@ export function narrateDoctors(passage: IsolationPassage): StepDrafts {
   const commit = { name: 'Commit', legs, motionMs: 4200, at: firstEnd };
   const check = {
     name: 'Check',
-    phrase: `${second} tries to commit too`,
     legs,
     motionMs: 1800,
+    phrase: `${second} tries to commit too`,
     at: passage.find('rule.check'),
     code: { name: 'conflict set', at: secondEnd },
     focus: partOf(secondEnd.event.at),
@@ -36,6 +36,7 @@ export function narrateDoctors(passage: IsolationPassage): StepDrafts {
     return [
       {
         ...commit,
+        from: reads[0],
         phrase: `${first} counts, signs off and commits`,
         caption: `${first} sees two doctors on call, signs off and commits.`,
         focus: partOf(firstEnd.event.at),
@@ -54,6 +55,7 @@ export function narrateDoctors(passage: IsolationPassage): StepDrafts {
   return [
     {
       ...read,
+      from: reads[0],
       phrase: 'Both count the doctors on call',
       caption: 'Both transactions read before either commits, so each sees two doctors on call.',
       focus: reads.map(({ event }) => partOf(event.at)),
@@ -101,8 +103,9 @@ export function narrateSchedule(passage: IsolationPassage): StepDrafts {
     const runsSteps = passage
       .slice(ends[nth - 1]?.index ?? passage.first, ended.index)
       .find('client.step');
+    const phrase = `Steps run until ${name}’s transaction ends`;
     return {
-      ...(runsSteps ? { phrase: `Steps run until ${name}’s transaction ends` } : { motionMs: 0 }),
+      ...(runsSteps && !conflict ? { phrase } : { motionMs: 0 }),
       caption: conflict
         ? sentence`${name}’s transaction aborts, because another has written ${code(text(conflict.event.key))}, which ${name} ${action.isolation === 'snapshot' ? 'also writes' : 'read'}.`
         : `${name} runs ${listText(ran)}, and then ${end === 'committed' ? 'commits' : 'rolls back'}.`,

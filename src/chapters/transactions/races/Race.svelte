@@ -24,9 +24,10 @@ const { before, progress } = $derived(player.leg ?? { before: player.state, prog
 const view = $derived(progress < ARRIVAL ? before : player.state);
 const { lines, schema } = $derived(programOf(race, view.repair));
 const constraint = $derived(schema.includes('UNIQUE') ? 'UNIQUE (name)' : '');
+/** A new row's lock matters only if its name is unique. */
 const holder = $derived(
   (progress < ARRIVAL / 2 ? before : player.state).clients.findIndex(
-    ({ hasLock, write }) => hasLock && (!isDuplicate || (constraint && write !== 'rejected')),
+    ({ hasLock, write }) => hasLock && (!isDuplicate || (constraint && typeof write === 'object')),
   ),
 );
 const lock = $derived(
@@ -42,7 +43,7 @@ function screenOf(client: number) {
   const isStuck = status === 'waiting' || write === 'rejected';
   return {
     name: `Advance ${NAMES[client]}${next}`,
-    stage: `${NAMES[client]} ${next ? latest.replace(/\d.* = | at version.*/, '') : status}`,
+    stage: `${NAMES[client]} ${next ? latest.replace(/\d.* = | at version.*|unique /, '') : status}`,
     tone: status === 'committed' ? 'success' : isStuck ? 'trouble' : undefined,
   } as const;
 }
@@ -60,7 +61,7 @@ function advance(client: number): void {
       <div class={['store', { lock }]}>
         <Table name={TABLES[race]} note={lock ?? constraint} part="table">
           {#if isOver(view) && !isCorrect(race, view)}
-            <b class="ui-bad">expected {isDuplicate ? '1 row' : TOTAL}</b>
+            <b class="ui-bad">should be {isDuplicate ? '1 row' : TOTAL}</b>
           {:else}<b>{isDuplicate ? (view.rows[0] ? 'name' : 'no rows') : 'credit'}</b>{/if}
         </Table>
       </div>
@@ -84,15 +85,15 @@ function advance(client: number): void {
       {/each}
       {#each tilesAt(race, before, player.state, progress) as tile (tile.id)}
         {#if tile.opacity !== 0}
-          <p
+          <div
             class="tile shape ui-center"
             data-concept={tile.concept}
             style="left: {tile.x}%; --y: {tile.y}; opacity: {tile.opacity ?? 1}"
           >
-            <span class="ui-label">{tile.label}</span>
+            <p class="ui-label">{tile.label}</p>
             <b class="ui-mono">{tile.text}</b>
-            {tile.note}
-          </p>
+            <span>{tile.note}</span>
+          </div>
         {/if}
       {/each}
     </div>
@@ -160,7 +161,6 @@ button :global(.keyboard) {
   inset: 0.375rem 8% auto 36%;
   font-size: clamp(var(--text-label), 3.8cqw, 1.25rem);
   line-height: 2.25rem;
-  text-align: center;
 }
 
 .tile {
@@ -177,6 +177,7 @@ button :global(.keyboard) {
 
 .tile[data-concept='lost'] {
   --tone: var(--wrong);
+  --surface: var(--c-corrupt-wash);
   color: var(--wrong);
 }
 
@@ -184,7 +185,7 @@ button :global(.keyboard) {
   font-size: clamp(0.875rem, 4.2cqw, 1.25rem);
 }
 
-.tile span {
+.tile p {
   inset: -1.125rem -1rem auto;
   color: var(--tone);
 }

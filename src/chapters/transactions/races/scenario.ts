@@ -75,12 +75,10 @@ function scenarioOf(race: RaceId): Scenario<RaceWorld, RaceAction, RaceView, Rac
     project: (_, { event }) => event.view,
     opening: ideaOf(initial),
     prompt: `${ideaOf(initial)} Press “Overlap”.`,
-    narrate(passage) {
-      const { action, after } = passage;
-      if (action.do === 'begin')
-        return [{ caption: ideaOf(after), focus: 'program', code: 'setting' }];
-      return narrateTurns(race, passage);
-    },
+    narrate: (passage) =>
+      passage.action.do === 'begin'
+        ? [{ caption: ideaOf(passage.after), focus: 'program', code: 'setting' }]
+        : narrateTurns(race, passage),
     events: {
       'race.begin': ({ view }) => ideaOf(view),
       'race.statement': ({ client, phrase }) => `${NAMES[client]} ${phrase}.`,

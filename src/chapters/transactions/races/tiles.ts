@@ -32,6 +32,8 @@ export const ARRIVAL = 0.8;
 const ROW = { x: 50, y: 0 };
 const slotOf = (client: number) => ({ x: 22 + 56 * client, y: 0 });
 const gateOf = (client: number) => ({ ...slotOf(client), y: 0.5 });
+const isStored = ({ rows }: RaceView, write: unknown): boolean =>
+  rows.some((row) => JSON.stringify(row) === JSON.stringify(write));
 
 /** Returns the tiles partway from one state to the next. */
 export function tilesAt(race: RaceId, before: RaceView, after: RaceView, progress: number): Tile[] {
@@ -117,8 +119,4 @@ function ownFaceOf(race: RaceId, view: RaceView, client: number) {
     return read?.[0] ? undefined : faceOf({ id: client + 1, name: 'crab' }, view);
   const { text, note } = faceOf(read![0]!, view);
   return { text: String(Number(text) + AMOUNTS[client]!), note: note && `if ${note}` };
-}
-
-function isStored({ rows }: RaceView, write: unknown): boolean {
-  return rows.some((row) => JSON.stringify(row) === JSON.stringify(write));
 }

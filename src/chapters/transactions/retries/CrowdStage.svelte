@@ -32,11 +32,8 @@ const commitLines = $derived(
     .map(({ endedMs }) => `M${endedMs} 0V${CLIENTS}`)
     .join(''),
 );
-
-function conceptOf({ endedMs, isCommitted }: Attempt): string {
-  if (endedMs > nowMs) return 'volatile';
-  return isCommitted ? 'version' : 'aborted';
-}
+const conceptOf = ({ endedMs, isCommitted }: Attempt): string =>
+  endedMs > nowMs ? 'volatile' : isCommitted ? 'version' : 'aborted';
 </script>
 
 <p class="ui-spread ui-note">
