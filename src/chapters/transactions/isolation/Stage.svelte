@@ -20,16 +20,16 @@ const status = $derived(finding === undefined ? 'pending' : finding.holds ? 'hol
 </script>
 
 <div class="stage ui-stack">
-  <Lanes {now} onreorder={(order) => showWith(player, { order })} />
+  <Lanes {now} leg={player.leg} onreorder={(order) => showWith(player, { order })} />
   <div class={['ui-stack', { result: !hasWard }]}>
     <div class="rule" data-rule={status} data-part="rule">
       <p class="ui-spread">
         <b>Rule: {exampleOf(plan.story).rule}</b>
         <b class="ui-mono status">{status}</b>
       </p>
-      {#if hasWard}<Ward state={now} />{:else if hasCalendar}<Calendar state={now} />{:else}<p>
-          {finding?.found}&nbsp;
-        </p>{/if}
+      {#if hasWard}<Ward state={now} {...player.leg} />
+      {:else if hasCalendar}<Calendar state={now} />
+      {:else}<p>{finding?.found}&nbsp;</p>{/if}
     </div>
     {#if !hasWard && verdict?.anomaly}<div class={{ 'wide-only': hasCalendar }}>
         <Cycle cycle={verdict.anomaly.cycle} />
