@@ -3,12 +3,21 @@
 import { oneOf } from '../../../kit/play/action-schema.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
-import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { type Passage, type StepDrafts, unnamed } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { msText } from '../../../kit/worlds/time.ts';
 import { METHOD_NAMES, type MethodName, ORDER_COUNT } from './methods.ts';
 import { elapsedTicks, INITIAL, type PageState, project, tripCount } from './projection.ts';
 import { type LoadAction, type PageEvent, PageWorld } from './world.ts';
+
+/** A single round trip plays at the same speed for every method, and the loop has to look slow. */
+const [TRIP_MS, LOOP_MS] = [2000, 6000];
+
+const QUERIES_OF: Record<MethodName, string> = {
+  loop: 'a query for each name',
+  join: 'a single query',
+  batch: 'one query for all names',
+};
 
 export const load = (method: MethodName): LoadAction => ({ do: 'load', method });
 
@@ -41,16 +50,22 @@ export const roundTrips = defineScenario<PageWorld, LoadAction, PageState, PageE
 function narrate(passage: Passage<LoadAction, PageState, PageEvent>): StepDrafts {
   const { method } = passage.action;
   const [first, second] = passage.all('page.response');
+  const trip = { motionMs: TRIP_MS, focus: ['query', 'message'] };
   const listing = {
+    ...trip,
+    name: 'Orders',
+    phrase: `One round trip fetches ${ORDER_COUNT} orders`,
     caption: `The first query asks for the ${ORDER_COUNT} orders. Its request and response make one round trip.`,
     at: first,
     code: 'list',
-    focus: ['query', 'message'],
   };
   const steps: Record<MethodName, StepDrafts> = {
     loop: [
       listing,
       {
+        ...trip,
+        name: 'First name',
+        phrase: 'Another round trip fetches one name',
         caption:
           'The orders have no names, so the loop asks for the first order’s customer, and waits again.',
         at: second,
@@ -58,33 +73,40 @@ function narrate(passage: Passage<LoadAction, PageState, PageEvent>): StepDrafts
         code: { name: 'loop', at: passage.all('page.result')[1] },
       },
       {
+        name: 'Other names',
+        phrase: 'Each name takes its own round trip',
         caption: `The loop repeats that for the other ${ORDER_COUNT - 1} orders, one round trip after another.`,
         at: passage.end,
+        motionMs: LOOP_MS,
         focus: 'loop',
         code: 'loop',
       },
     ],
     join: [
       {
+        ...trip,
+        name: 'Query',
+        phrase: 'One query asks for orders and names',
         caption: 'The join asks for the orders and their names in one query.',
         at: first,
         code: 'fetch',
-        focus: ['query', 'message'],
       },
     ],
-    batch: [
+    // Names would tell the reader how many round trips to predict.
+    batch: unnamed([
       listing,
       {
+        ...trip,
+        phrase: 'The next query asks for every name',
         caption: 'The second query asks for all of their customers at once.',
         at: second,
         code: 'batch',
-        focus: ['query', 'message'],
       },
-    ],
+    ]),
   };
   return [
     ...steps[method],
-    { caption: resultText(passage.after), focus: `${method}-total`, code: 'summary' },
+    { name: 'Time', caption: resultText(passage.after), focus: `${method}-total`, code: 'summary' },
   ];
 }
 
@@ -92,9 +114,10 @@ function resultText({ method, traffic }: PageState): string {
   const { loop, join, [method]: own } = traffic;
   const trips = plural(tripCount(own), 'round trip');
   const time = msText(elapsedTicks(own));
+  const subject = `With ${QUERIES_OF[method]}, the ${method}`;
   if (method !== 'loop' && loop.isDone)
-    return `The ${method} loads the same page in ${trips} instead of ${tripCount(loop)}, and in ${time} instead of ${msText(elapsedTicks(loop))}.`;
+    return `${subject} loads the same page in ${trips} instead of ${tripCount(loop)}, and in ${time} instead of ${msText(elapsedTicks(loop))}.`;
   const other = method === 'loop' ? !join.isDone && 'join' : 'loop';
   const hint = other ? ` Now load the same page with a ${other}.` : '';
-  return `The ${method} took ${trips}, and the page waited for ${time}.${hint}`;
+  return `${subject} took ${trips}, and the page waited for ${time}.${hint}`;
 }

@@ -26,6 +26,8 @@ export interface ScatteredState {
 }
 
 const UNREAD = { table: [], index: [] };
+/** The time in which a step visits the whole table. */
+const EVERY_ROW_MS = 4000;
 
 const hasIndex = ({ entries }: ScatteredState): boolean => Object.keys(entries).length > 0;
 
@@ -91,13 +93,17 @@ function narrate(passage: Passage<ScatteredAction, ScatteredState, ScatteredEven
   if (read.index.length === 0)
     return [
       {
+        name: 'Scan',
+        phrase: 'The query tests every row',
         caption: 'The table is sorted by order ID, not by customer, so the query tests every row.',
         at: passage.end,
+        motionMs: EVERY_ROW_MS,
         focus: 'table',
         code: 'choice',
       },
       {
-        caption: `The query read all ${costs.scan} rows to find ${rowCount}. Add an index, and compare.`,
+        name: 'Cost',
+        caption: `The table is not sorted by customer, so the query read all ${costs.scan} rows to find ${rowCount}. Add an index, and compare.`,
         focus: 'scan',
         code: 'discard',
       },
@@ -105,26 +111,33 @@ function narrate(passage: Passage<ScatteredAction, ScatteredState, ScatteredEven
   const built = passage.all('orders.entry').at(-1);
   return [
     built && {
+      name: 'Build',
+      phrase: sentence`The index sorts copies of ${code('customer_id')}`,
       caption: sentence`The index copies the ${code('customer_id')} of every row, and keeps the copies in sorted order.`,
       at: built,
+      motionMs: EVERY_ROW_MS,
       focus: 'index',
       code: 'build',
     },
     {
+      name: 'Range',
+      phrase: 'The query reads one range of entries',
       caption: `In the index, the ${rowCount} entries of customer ${customer} are adjacent, so the query reads only that range.`,
       at: passage.all('orders.read').findLast(({ event }) => event.source === 'index'),
       focus: 'range',
       code: 'range',
-      motionMs: 0,
     },
     {
+      name: 'Lookups',
+      phrase: 'Each entry leads to its row',
       caption: 'Each entry points to its row, so the query looks up only those rows.',
       at: passage.end,
       focus: 'found',
       code: 'sql.fetch',
     },
     {
-      caption: `The query read ${costs.indexed} keys instead of ${SIZE.orders}: ${read.index.length} index entries and ${read.table.length} rows.`,
+      name: 'Cost',
+      caption: `The customer’s entries are adjacent, so the query read ${costs.indexed} keys instead of ${SIZE.orders}: ${read.index.length} index entries and ${read.table.length} rows.`,
       focus: 'indexed',
       code: 'summary',
     },

@@ -1,5 +1,5 @@
 // The narration of a query. Playback describes the first order and then runs the others under one
-// sentence, whereas Step visits each order.
+// phrase, whereas Step also describes the plan, and visits each order.
 
 import type { Recorded } from '../../../engine.ts';
 import type { Descriptions } from '../../../events/description.ts';
@@ -28,10 +28,10 @@ interface Story {
   row(journey: Journey): string;
   /** Describes all orders after the first. */
   readonly rest: string;
-  /** Set if those orders have too many legs to follow in the time of that sentence. */
-  readonly restMs?: number;
   /** Describes what an operator returns once the scan has ended. */
   readonly output?: string;
+  /** The phrases under which the first order and then the others move. */
+  readonly phrases: readonly [first: string, rest: string];
   result(state: QueryState): string;
   /** The parts that the result is about. */
   readonly focus: readonly string[];
@@ -41,6 +41,8 @@ interface Story {
 
 const ORDER_COUNT = TABLES.orders.rows.length;
 const CUSTOMER_COUNT = TABLES.customers.rows.length;
+/** The time of a move of the first order and of any other row, and the longest time of a step. */
+const [FIRST_LEG_MS, LEG_MS, STEP_MS_MAX] = [800, 600, 6000];
 
 const filter: Story = {
   plan: 'This plan has a scan of the table, and a filter.',
@@ -49,6 +51,7 @@ const filter: Story = {
       ? `Order ${id} has a total of ${total}, so the filter passes it on. It reaches the result before the next order is read.`
       : `Order ${id} has a total of ${total}, so the filter discards it.`,
   rest: 'The filter passes on or discards each of the other orders as it arrives, and keeps none.',
+  phrases: ['One order passes through the whole plan', 'The filter tests each order on arrival'],
   result: ({ reads, result }) =>
     `The query read all ${reads.orders.length} orders and returned ${result.length}, but no operator had to hold a row.`,
   focus: ['orders', 'result'],
@@ -68,9 +71,10 @@ const sort: Story = {
       : `The sort already holds enough orders that are larger than order ${id}, so it drops that order.`;
   },
   rest: 'The sort holds each of the other orders too, and the result stays empty.',
+  phrases: ['The first order enters the sort', 'The sort collects the other orders'],
   output: 'The scan has ended, so the sort can put its rows in order and return them.',
   result: ({ heldMax }) =>
-    `The sort held all ${heldMax} orders in memory before it could return the first.`,
+    `The sort held all ${heldMax} orders in memory before it could return the first, because any unread order could be the largest.`,
   focus: ['memory'],
   code: 'query.sort',
 };
@@ -82,6 +86,7 @@ const group: Story = {
       ? `Order ${id} is the first of customer ${customerId}, so that customer’s sum starts at ${total}.`
       : `Order ${id} adds ${total} to the sum of customer ${customerId}. The row itself is not kept.`,
   rest: 'Each of the other orders starts a sum or is added to one, and is then dropped.',
+  phrases: ['The first order starts a sum', 'Each order goes to its customer’s sum'],
   output: 'The scan has ended, so the sums are complete, and the aggregation returns them.',
   result: ({ reads, heldMax }) =>
     `The query read ${reads.orders.length} orders, but held only ${heldMax} sums, one for each group.`,
@@ -97,6 +102,7 @@ const totals: Story = {
   row: ({ id, name, total }) =>
     `The join finds ${name} for order ${id}, and the order’s total, ${total}, is added to ${name}’s sum.`,
   rest: 'The join repeats a customer for each order, but every joined row has a different order’s total.',
+  phrases: ['The first order joins its customer', 'Each joined row adds to a sum'],
   result: () => 'These sums are correct, because each order occurs in only one joined row.',
   focus: ['memory', 'result'],
 };
@@ -107,6 +113,7 @@ const STORIES: Record<QueryName, Story> = {
     ...filter,
     plan: 'This plan has three operators: a scan, a filter and a limit.',
     rest: 'The scan continues only until the limit has counted its 2 rows.',
+    phrases: [filter.phrases[0], 'The limit counts the orders that pass'],
     result: ({ reads }) =>
       `The limit had its 2 rows after ${reads.orders.length} orders, and stopped the scan. The other ${ORDER_COUNT - reads.orders.length} were never read.`,
     focus: ['limit', 'unread'],
@@ -116,9 +123,10 @@ const STORIES: Record<QueryName, Story> = {
     ...sort,
     plan: 'This plan has a sort between the scan and the limit.',
     rest: 'The largest order could be the last, so the sort reads them all. It keeps only the largest so far.',
+    phrases: [sort.phrases[0], 'The sort keeps the largest so far'],
     output: 'Only now that the scan has ended can the sort pass its 2 largest orders to the limit.',
     result: ({ reads, heldMax }) =>
-      `Despite the limit, the query read all ${reads.orders.length} orders. The limit made only the sort cheaper: it held at most ${heldMax} rows.`,
+      `The largest order could be the last, so the query read all ${reads.orders.length} orders. The limit made only the sort cheaper: it held at most ${heldMax} rows.`,
     focus: ['orders', 'memory'],
   },
   group,
@@ -129,7 +137,7 @@ const STORIES: Record<QueryName, Story> = {
     row: ({ id, customerId, name }) =>
       `The loop compares order ${id} with all ${CUSTOMER_COUNT} customers. Only ${name} has the ID ${customerId}.`,
     rest: 'The loop goes through the whole list again for each of the other orders.',
-    restMs: 4500,
+    phrases: ['The first order tries every customer', 'Each order tries the whole list again'],
     result: ({ pairs, result }) =>
       `The nested loop tried all ${pairs.length} pairs, ${ORDER_COUNT} orders times ${CUSTOMER_COUNT} customers, to find ${result.length} matches.`,
   },
@@ -140,6 +148,7 @@ const STORIES: Record<QueryName, Story> = {
     row: ({ id, customerId, name }) =>
       `Order ${id} needs customer ${customerId}. The hash of that key says where ${name} is, so the join tries no other customer.`,
     rest: 'Each of the other orders also goes directly to its customer’s key.',
+    phrases: ['A hash locates the first order’s customer', 'Each order hashes its customer’s ID'],
     result: ({ pairs, reads }) =>
       `The hash join tried only ${pairs.length} of the ${ORDER_COUNT * CUSTOMER_COUNT} pairs. In exchange, it computed ${reads.orders.length + reads.customers.length} hashes, and it can find only equal keys.`,
   },
@@ -149,6 +158,7 @@ const STORIES: Record<QueryName, Story> = {
     row: ({ id, customerId, name }) =>
       `Order ${id} needs customer ${customerId}, so the join reads only ${name}’s row, by its primary key.`,
     rest: 'The join looks up the customer of each of the other orders in the same way.',
+    phrases: ['The first order looks up its customer', 'Each order searches the table by key'],
     result: ({ pairs, reads }) =>
       `The lookup join tried ${pairs.length} pairs, and held nothing. But it searched the table ${reads.customers.length} times, where a hash join scans it once.`,
   },
@@ -182,27 +192,44 @@ export function narrate(passage: QueryPassage): StepDrafts {
   const last = others.pop()!;
   const kinds = passage.after.operators.map(({ kind }) => kind);
   const legs = passage.entries.filter(isLeg);
+  const msOf = (from: number, end: number, legMs = LEG_MS): number =>
+    Math.min(passage.slice(from, end).entries.filter(isLeg).length * legMs, STEP_MS_MAX);
+  const start = built ? built.index + 1 : passage.first;
+  const plan = { caption: story.plan, at: passage.find('query.plan'), focus: kinds };
   return [
-    { caption: story.plan, at: passage.find('query.plan'), focus: kinds },
-    built && { caption: story.build!, at: built, legs, focus: 'memory', code: built },
-    first,
+    { ...plan, name: 'Plan', isDetail: true },
+    built && {
+      name: 'Customers',
+      phrase: 'The join loads the customers into memory',
+      caption: story.build!,
+      at: built,
+      legs,
+      focus: 'memory',
+    },
+    { ...first!, phrase: story.phrases[0], motionMs: msOf(start, first!.at, FIRST_LEG_MS) },
     ...others.map((step) => ({ ...step, isDetail: true })),
     {
       ...last,
+      name: 'Other orders',
+      phrase: story.phrases[1],
       caption: story.rest,
       legs,
       focus: kinds,
-      ...(story.restMs && { motionMs: story.restMs }),
+      motionMs: msOf(first!.at, last.at),
     },
     story.output !== undefined && {
+      name: 'Output',
+      phrase: 'After the scan, the rows are returned',
       caption: story.output,
       from: drained,
       at: passage.end - 1,
       legs,
+      motionMs: msOf(last.at, passage.end - 1),
       focus: 'result',
       code: { name: 'query.output', at: passage.find('query.result') },
     },
     {
+      name: 'Result',
       caption: story.result(passage.after),
       focus: story.focus,
       code: (!drained && passage.find('query.stop')) || 'summary',
@@ -218,7 +245,7 @@ function isLeg({ event }: Recorded<QueryEvent>): boolean {
 }
 
 /** Returns a step for each order that the scan reads. */
-function rowSteps(passage: QueryPassage, story: Story): StepDraft[] {
+function rowSteps(passage: QueryPassage, story: Story): (StepDraft & { at: number })[] {
   const reads = passage.all('query.read').filter(({ event }) => event.table === 'orders');
   const end = passage.find('query.drained')?.index ?? passage.end - 1;
   return reads.map((read, position) => {
@@ -228,6 +255,7 @@ function rowSteps(passage: QueryPassage, story: Story): StepDraft[] {
     const { before, after } = own;
     const name = customerOf(customerId)[1];
     return {
+      name: `Order ${id}`,
       caption: story.row({ id, customerId, name, total, before, after }),
       at,
       legs: own.entries.filter(isLeg),
