@@ -7,9 +7,13 @@ import { METHODS } from './world.ts';
 </script>
 
 <Figure scenario={pagination} question="What is on the next page?" storyPresses={2}>
-  {#snippet stage({ state })}
+  {#snippet stage({ state, between })}
     <div class="ui-stack" style:--gap="var(--space-4)">
-      {#each METHODS as method (method)}<Lane {method} {state} />{/each}
+      {#each METHODS as method (method)}<Lane
+          {method}
+          state={between?.after ?? state}
+          {between}
+        />{/each}
     </div>
   {/snippet}
 </Figure>

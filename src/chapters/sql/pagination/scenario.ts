@@ -5,7 +5,7 @@ import { oneOf } from '../../../kit/play/action-schema.ts';
 import type { CaptionSource } from '../../../kit/play/caption.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
-import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, listText, plural } from '../../../kit/ui/format.ts';
 import { idOf, type ShownKey } from '../../../kit/worlds/sql/events.ts';
 import { ordersText } from '../../../kit/worlds/sql/shop.ts';
@@ -30,6 +30,9 @@ export interface PaginationState {
   /** True from a write until the next page, when the ranges that were read are out of date. */
   readonly hasChanged: boolean;
 }
+
+/** The step of OFFSET lasts longer for each key that it reads, up to a limit. */
+const [OFFSET_KEY_MS, OFFSET_MS_MAX] = [800, 7000];
 
 const INITIAL: PaginationState = {
   keys: [],
@@ -120,12 +123,33 @@ function narrate(passage: Passage<PaginationAction, PaginationState, PaginationE
     .map((at) => ({
       caption: passage.describe(at),
       at,
-      focus: at.event.type === 'shop.page' ? at.event.method : ['offset', 'cursor'],
+      isContinuous: true,
+      ...motionOf(at.event),
     }));
   const [offset, cursor] = passage.all('shop.page').map(({ event }) => event);
   if (!offset || !cursor) return steps;
-  if (cursor.number === 1) return steps.slice(-1).map((step) => ({ ...step, focus: 'page' }));
-  return [...steps, { ...resultOf(passage.after, offset, cursor), code: 'summary' }];
+  if (cursor.number === 1)
+    return [
+      { ...steps.at(-1)!, name: 'Page 1', phrase: 'Both start at the newest order', focus: 'page' },
+    ];
+  return [...steps, { ...resultOf(passage.after, offset, cursor), name: 'Pages', code: 'summary' }];
+}
+
+function motionOf(event: PaginationEvent): Omit<StepDraft, 'caption'> {
+  const write = { motionMs: 2000, focus: ['offset', 'cursor'] };
+  if (event.type === 'shop.delete')
+    return { ...write, name: 'Delete', phrase: 'A delete pulls the older orders forward' };
+  if (event.type !== 'shop.page')
+    return { ...write, name: 'Insert', phrase: 'A new order pushes the others back' };
+  if (event.method === 'cursor')
+    return {
+      name: 'Cursor',
+      phrase: 'The cursor jumps, and reads from there',
+      motionMs: 4000,
+      focus: 'cursor',
+    };
+  const motionMs = Math.min(event.keyCount * OFFSET_KEY_MS, OFFSET_MS_MAX);
+  return { name: 'OFFSET', phrase: 'OFFSET counts rows from the start', motionMs, focus: 'offset' };
 }
 
 function resultOf({ pages }: PaginationState, offset: PageEvent, cursor: PageEvent) {

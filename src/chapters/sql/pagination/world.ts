@@ -13,9 +13,10 @@ import { CREATE_ORDERS, insertStatements, orderRows } from '../../../kit/worlds/
 import { storedKeys } from '../../../kit/worlds/sql/stored.ts';
 import { Trial } from '../../../kit/worlds/sql/trial.ts';
 
-const PAGE_ROWS = 3;
+export const PAGE_ROWS = 3;
 export const PAGES_MAX = 5;
-const ORDERS = orderRows({ customers: 4, orders: 18 });
+export const ORDERS_MAX = 18;
+const ORDERS = orderRows({ customers: 4, orders: ORDERS_MAX });
 const ORDERS_AT_START = PAGE_ROWS * PAGES_MAX;
 export const LARGE_SIZES = [300, 3000];
 /** An order on the first page. */

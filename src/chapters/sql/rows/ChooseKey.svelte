@@ -2,6 +2,7 @@
 // Exercise: choose a primary key that stores each customer's orders together.
 import type { Snippet } from 'svelte';
 import KeyStrip from '../../../kit/draw/sql/KeyStrip.svelte';
+import { stretchesOf } from '../../../kit/draw/sql/key-strip.ts';
 import SqlAnswer from '../../../kit/draw/sql/SqlAnswer.svelte';
 import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
@@ -42,7 +43,7 @@ let attempt: KeyAttempt | undefined = $state.raw();
             name="Table orders"
             note="the customer of each row, in key order"
             {keys}
-            {reads}
+            stretches={stretchesOf(keys, reads)}
             cellLabel={({ hex }) => customers.get(hex) ?? ''}
             stateOf={({ hex }) => (customers.get(hex) === '2' ? 'match' : undefined)}
           />

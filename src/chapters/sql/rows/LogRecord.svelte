@@ -3,31 +3,54 @@
 import Log from '../../../kit/draw/Log.svelte';
 import { hueOf } from '../../../kit/draw/lsm/layout.ts';
 import Medium from '../../../kit/draw/Medium.svelte';
+import { travel } from '../../../kit/draw/travel.svelte.ts';
 import Unsynced from '../../../kit/draw/Unsynced.svelte';
 import { cssPercent } from '../../../kit/ui/format.ts';
 import { type RowsState, recordParts } from './projection.ts';
+import type { RowsEvent } from './world.ts';
 
 /** The width of the drawing, which fits the largest record. */
 const SCALE_BYTES = 90;
+/** The record is durable from the start of its trip, so it starts across the disk's edge. */
+const SYNC = { from: 'unsynced-record', span: [-0.8, 1] };
 
-let { state }: { state: RowsState } = $props();
+interface Props {
+  state: RowsState;
+  /** The type of the event that is in motion, and its progress. */
+  moving: RowsEvent['type'] | undefined;
+  progress: number;
+}
+let { state, moving, progress }: Props = $props();
 
 const { record, fate, tornAtBytes } = $derived(state);
 const isTorn = $derived(tornAtBytes !== undefined);
 const isUnsynced = $derived(fate === 'volatile' && !isTorn);
+const isSyncing = $derived(moving === 'file.durable');
 const status = $derived(isTorn ? `torn after ${tornAtBytes}` : fate === 'lost' ? fate : 'synced');
+const note = $derived(
+  record && !isUnsynced
+    ? `one new record, ${record.length} bytes, ${status}`
+    : 'earlier records not shown',
+);
 </script>
 
 {#snippet parts({ length }: Uint8Array)}
-  <p data-part="record" style:width={cssPercent(length, SCALE_BYTES)}>
+  <p
+    data-part="record"
+    style:width={cssPercent(length, SCALE_BYTES)}
+    {@attach isSyncing && travel(() => progress, SYNC)}
+  >
     {#each recordParts(state) as { name, offset, sizeBytes }, place (place)}
       <span
         class={['ui-center', place > 0 && fate !== 'lost' ? 'entry-card' : 'shape']}
         data-concept={isUnsynced ? fate : undefined}
+        data-part="logged-{place - 1}"
         style:flex-grow={sizeBytes}
         style:--hue={hueOf(name)}
       >
-        {#if offset + sizeBytes <= (tornAtBytes ?? Infinity)}<b>{name}</b>{sizeBytes} B{/if}
+        {#if moving !== 'file.append' && offset + sizeBytes <= (tornAtBytes ?? Infinity)}
+          <b>{name}</b>{sizeBytes} B
+        {/if}
       </span>
     {/each}
     {#if tornAtBytes !== undefined}
@@ -38,16 +61,11 @@ const status = $derived(isTorn ? `torn after ${tornAtBytes}` : fate === 'lost' ?
 
 <div style:--unsynced-wrap="normal">
   <Unsynced>
-    <div class="room">
+    <div class="room" data-part="unsynced-record">
       {#if record && isUnsynced}{@render parts(record)}{/if}
     </div>
   </Unsynced>
-  <Medium
-    kind="disk"
-    note={record && !isUnsynced
-      ? `one new record, ${record.length} bytes, ${status}`
-      : 'earlier records not shown'}
-  >
+  <Medium kind="disk" note={isSyncing ? '' : note}>
     <Log --log-height="0">
       <div class="room">
         {#if record && !isUnsynced}{@render parts(record)}{/if}
@@ -64,6 +82,11 @@ p {
   height: 1.75rem;
   font-size: var(--text-min);
   line-height: 1;
+}
+
+/* On its way to the log, the record passes to the right of the disk's name. */
+.room {
+  margin-inline-start: var(--space-2);
 }
 
 span {

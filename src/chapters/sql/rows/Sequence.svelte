@@ -32,7 +32,7 @@ function conceptOf(id: number, { ids, next, duplicate }: SequenceState): string 
         <div
           class={['id ui-center ui-mono', { shape: concept }]}
           data-concept={concept}
-          data-part="ID {id}"
+          data-part="id-{id}"
         >
           <b>{id}</b>
         </div>

@@ -80,6 +80,13 @@ export function survivors({ keys, added, fate }: RowsState): readonly StoredKey[
   return fate === 'lost' ? keys : [...keys, ...added];
 }
 
+/** Returns the keys of the index on `column`, or of the table, in order. */
+export function keysOf({ keys, added }: RowsState, column?: string): StoredKey[] {
+  return [...keys, ...added]
+    .filter((key) => key.column === column)
+    .sort((a, b) => (a.hex < b.hex ? -1 : 1));
+}
+
 /** Returns the parts of the latest INSERT's log record. */
 export function recordParts({
   record,

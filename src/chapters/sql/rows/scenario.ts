@@ -19,6 +19,8 @@ import {
 } from './world.ts';
 
 const INTERRUPT_LABEL = 'Crash mid-INSERT';
+/** The time in which a key travels to its place. */
+const KEY_MS = 2000;
 
 export const rows = defineScenario<RowsWorld, RowsAction, RowsState, RowsEvent>({
   id: 'rows',
@@ -59,21 +61,22 @@ export function firstInsert(indexCount: number): RowsAction[] {
   return [{ do: 'create', indexCount }, { do: 'insert' }];
 }
 
+/** The fault comes first under every label, because “Cut the power” always does. */
 function buttons(state: RowsState): ActionButton<RowsAction>[] {
   const insert = { action: { do: 'insert' } } as const;
   if (state.isOff)
-    return [{ ...insert, unavailable: 'The power is off.' }, { action: { do: 'restart' } }];
+    return [{ action: { do: 'restart' } }, { ...insert, unavailable: 'The power is off.' }];
   const isFull = survivors(state).filter(({ column }) => !column).length >= ORDERS.length;
   // An INSERT that is in progress is cut at the current event. Otherwise, the button starts one.
   const crash = { do: state.isInserting || isFull ? 'cut' : 'interrupt' } as const;
   return [
-    { ...insert, unavailable: isFull ? 'The figure is full.' : undefined },
     {
       action: crash,
       label: state.isInserting ? INTERRUPT_LABEL : undefined,
       kind: 'fault',
       isSuggested: state.fate === 'durable' && !state.isInserting,
     },
+    { ...insert, isSuggested: true, unavailable: isFull ? 'The figure is full.' : undefined },
   ];
 }
 
@@ -81,41 +84,65 @@ function narrate(passage: Passage<RowsAction, RowsState, RowsEvent>): StepDrafts
   const { added, record, fate, tornAtBytes } = passage.after;
   const [row, ...entries] = passage.all('shop.key');
   const append = passage.find('file.append');
+  const synced = passage.find('file.durable');
   const result = passage.find('sql.result');
   const powerCut = passage.find('power.cut');
   const tear = passage.find('power.file');
-  const recovery = passage.stepAt('shop.recover', 'memory');
+  const recovery = passage.stepAt('shop.recover', 'memory', 'Recovery');
   const isReplayed = added.length > 0 && fate === 'durable';
   const keys = plural(added.length, 'key');
-  const committed = ['record', 'new-row', 'new-entry'];
+  const kinds = entries.length > 0 ? ': the row, and an entry for each index' : '';
   return [
     passage.stepAt('shop.create', 'table'),
-    row && { caption: passage.describe(row), from: row, at: row, focus: 'new-row' },
+    row && {
+      name: 'Row',
+      phrase: 'The row goes into the table',
+      caption: passage.describe(row),
+      from: row,
+      at: row,
+      legs: [row],
+      motionMs: KEY_MS,
+      focus: 'new-row',
+    },
     entries.length > 0 && {
+      name: 'Entries',
+      phrase: 'An entry goes into each index',
       caption: entriesCaption(entries.map(({ event }) => event.key)),
       at: entries.at(-1),
+      legs: entries,
+      motionMs: entries.length * KEY_MS,
       focus: 'new-entry',
       code: 'sql.entry',
     },
     append && {
+      name: 'Append',
+      phrase: `One log record collects ${keys}`,
       caption: `The store appends ${keys} to its log, as one record of ${append.event.bytes.length} bytes that is not synced yet.`,
       at: append,
+      legs: [append],
+      motionMs: 1.5 * KEY_MS,
       focus: 'record',
     },
-    result
-      ? {
-          caption: sentence`The log is synced, and the INSERT returns. The order is ${{ concept: 'durable' }}, and is stored as ${keys}.`,
-          at: result,
-          focus: committed,
-          code: passage.find('file.durable'),
-        }
-      : passage.stepAt('file.durable', committed),
+    synced && {
+      name: 'Sync',
+      phrase: 'The sync puts the record on disk',
+      caption: result
+        ? sentence`The log is synced, and the INSERT returns. The order is ${{ concept: 'durable' }}, and is stored as ${keys}${kinds}.`
+        : passage.describe(synced),
+      at: result ?? synced,
+      legs: [synced],
+      motionMs: KEY_MS,
+      focus: ['record', 'new-row', 'new-entry'],
+      code: synced,
+    },
     powerCut && {
+      name: 'Crash',
       caption: `The power fails${record && fate === 'volatile' ? ' before the sync' : ''}, and memory is erased. Restart to see what survived.`,
       at: powerCut,
       focus: 'memory',
     },
     tear && {
+      name: 'Disk',
       caption: `Only the first ${tornAtBytes} of the record’s ${record?.length} bytes reached the disk.`,
       at: tear,
       focus: 'record',

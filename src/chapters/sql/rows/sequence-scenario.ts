@@ -72,7 +72,7 @@ function sentenceOf({ action, ids, next, duplicate }: SequenceEvent): string {
 
 function partsOf({ action, ids, next }: SequenceEvent): string[] {
   if (action === 'setval') return ['next'];
-  return (action === 'import' ? ids.slice(-IMPORTED_ROWS) : [next - 1]).map((id) => `ID ${id}`);
+  return (action === 'import' ? ids.slice(-IMPORTED_ROWS) : [next - 1]).map((id) => `id-${id}`);
 }
 
 const ACTIONS = {

@@ -1,0 +1,43 @@
+<script lang="ts">
+// A key that travels through a series of places, and spends the same time between any two.
+import { travel } from '../../../kit/draw/travel.svelte.ts';
+import type { Route } from './routes.ts';
+
+let { route, progress }: { route: Route; progress: number } = $props();
+
+const { label, stops } = $derived(route);
+const position = $derived(progress * (stops.length - 1));
+const nth = $derived(Math.floor(position));
+</script>
+
+<span
+  aria-hidden="true"
+  {@attach travel(() => position - nth, { from: stops[nth], to: stops[nth + 1] })}
+>
+  <b class="flight shape" data-concept="volatile">{label}</b>
+</span>
+
+<style>
+span {
+  position: absolute;
+  display: flex;
+  align-items: center;
+  justify-content: center;
+}
+
+b {
+  --m: var(--c-volatile);
+  flex: none;
+  padding: 2px;
+  outline: 2px solid var(--highlight);
+  font: 700 var(--text-min) / 1.1 var(--font-mono);
+  text-align: center;
+}
+
+@container figure (width < 30rem) {
+  b {
+    width: min-content;
+    padding-inline: 0;
+  }
+}
+</style>
