@@ -13,12 +13,6 @@ import { type LoadAction, type PageEvent, PageWorld } from './world.ts';
 /** A single round trip plays at the same speed for every method, and the loop has to look slow. */
 const [TRIP_MS, LOOP_MS] = [2000, 6000];
 
-const QUERIES_OF: Record<MethodName, string> = {
-  loop: 'a query for each name',
-  join: 'a single query',
-  batch: 'one query for all names',
-};
-
 export const load = (method: MethodName): LoadAction => ({ do: 'load', method });
 
 /** Shortens a long list of IDs. */
@@ -114,7 +108,7 @@ function resultText({ method, traffic }: PageState): string {
   const { loop, join, [method]: own } = traffic;
   const trips = plural(tripCount(own), 'round trip');
   const time = msText(elapsedTicks(own));
-  const subject = `With ${QUERIES_OF[method]}, the ${method}`;
+  const subject = method === 'loop' ? 'With a query for each name, the loop' : `The ${method}`;
   if (method !== 'loop' && loop.isDone)
     return `${subject} loads the same page in ${trips} instead of ${tripCount(loop)}, and in ${time} instead of ${msText(elapsedTicks(loop))}.`;
   const other = method === 'loop' ? !join.isDone && 'join' : 'loop';

@@ -10,41 +10,48 @@ import { travel } from '../../../kit/draw/travel.svelte.ts';
 import type { Between } from '../../../kit/play/run-player.svelte.ts';
 import { grouped } from '../../../kit/ui/format.ts';
 import type { ShownKey } from '../../../kit/worlds/sql/events.ts';
-import { jumpIn, keysScanned, pageIn, pagesSoFar, scanOf, tripOf } from './fetch.ts';
 import { type PaginationState, repeatedIds, skippedIds } from './scenario.ts';
 import { type Method, ORDERS_MAX, PAGE_ROWS, PAGES_MAX } from './world.ts';
 
-interface Props {
-  method: Method;
-  /** During a step, the state at its end. */
-  state: PaginationState;
-  between: Between<PaginationState> | undefined;
-}
-let { method, state, between }: Props = $props();
+type PaginationPlayer = { state: PaginationState; between: Between<PaginationState> | undefined };
+let { method, player }: { method: Method; player: PaginationPlayer } = $props();
 
+/** The cursor's jump, and the last row's trip and rest, in the time that reading one key takes. */
+const [JUMP_KEYS, END_KEYS] = [2, 1.5];
+
+const { between } = $derived(player);
+const state = $derived(between?.after ?? player.state);
 const progress = $derived(between?.progress ?? 1);
-const fetching = $derived(pageIn(between, method));
-const received = $derived(between ? pagesSoFar(between) : state.pages);
-const pages = $derived(received[method]);
-const page = $derived(state.pages[method].at(-1));
+const all = $derived(state.pages[method]);
+const page = $derived(all.at(-1));
+const isFetching = $derived(between !== undefined && between.before.pages[method].at(-1) !== page);
+const keyCount = $derived(page?.keyCount ?? 0);
+const start = $derived(method === 'cursor' && page?.number !== 1 ? -JUMP_KEYS : 0);
+/** The clock of a query: the number of keys that it has passed, which is negative during a jump. */
+const scanned = $derived(start + (isFetching ? progress : 1) * (keyCount + END_KEYS - start));
+const readCount = $derived(Math.min(Math.max(scanned, 0), keyCount));
+/** A row leaves when its key has been read, and travels while the next key is read. */
+const leavesAt = (id: string): number => keyCount + 1 - page!.ids.length + page!.ids.indexOf(id);
+const arrived = $derived(page?.ids.filter((id) => leavesAt(id) + 1 <= scanned) ?? []);
+const pages = $derived(page ? all.with(-1, { ...page, ids: arrived }) : []);
+
 /** The cursor's client fetches second, and its previous range may predate a write. */
 const isBehind = $derived(page?.number !== state.pages.offset.at(-1)?.number);
 const current = $derived(state.hasChanged || isBehind ? undefined : page);
-const skipped = $derived(method === 'offset' ? skippedIds(received) : []);
-const repeated = $derived(repeatedIds(pages));
-
+const skipped = $derived(method === 'offset' && !between ? skippedIds(state.pages) : []);
 /** During a write, the strip has the keys from before and after it. */
 const earlier = $derived(state.hasChanged && between ? between.before.keys : state.keys);
 const keys = $derived(earlier.length > state.keys.length ? earlier : state.keys);
-const isJumping = $derived(fetching !== undefined && progress < scanOf(fetching)[0]);
-const stretches = $derived.by(() => {
-  const [read] = stretchesOf(keys, current?.ranges ?? []);
-  if (!read || !fetching) return read ? [read] : [];
-  return [{ first: read.end - keysScanned(fetching, progress), end: read.end }];
+const stretches = $derived(
+  stretchesOf(keys, current?.ranges ?? []).map(({ end }) => ({ first: end - readCount, end })),
+);
+const lastId = $derived(all.at(-2)?.ids.at(-1));
+/** The cursor goes from the previous page to its key. A large table has neither. */
+const jump = $derived({
+  from: lastId ? `cursor-received-${lastId}` : 'cursor-client',
+  to: `cursor-${lastId ?? 'frame'}`,
+  span: [start, -0.3],
 });
-
-const hasLeft = (id: string): boolean => !fetching || tripOf(fetching, id)[0] <= progress;
-const isMoving = (id: string): boolean => !pages.at(-1)?.ids.includes(id);
 
 function widthOf({ hex }: ShownKey): number {
   const [from, to] = [earlier, state.keys].map((all) => Number(all.some((key) => key.hex === hex)));
@@ -59,11 +66,11 @@ function stateOf(key: ShownKey, isRead: boolean): KeyState | undefined {
 }
 </script>
 
-<div class={['lane', { jumping: isJumping }]} data-method={method}>
+<div class="lane" data-method={method}>
   <Laptop
     name={method === 'offset' ? 'OFFSET' : 'Cursor'}
     call={page ? `page ${grouped(page.number)}` : ''}
-    stage={page ? `read ${grouped(pages.at(-1)!.keyCount)}` : ''}
+    stage={page ? `read ${grouped(Math.floor(readCount))}` : ''}
     part="client {method}-client"
   />
   <Statement text={page?.statement.replace(/\s+/g, ' ') ?? ''} highlight={page?.clause} />
@@ -83,7 +90,7 @@ function stateOf(key: ShownKey, isRead: boolean): KeyState | undefined {
   </div>
   <!-- Each page is below the positions that OFFSET reads for it. -->
   <ol aria-label="Pages received" style:--pages={ORDERS_MAX / PAGE_ROWS}>
-    {#each state.pages[method] as { number, ids }, place (number)}
+    {#each all as { number, ids }, place (number)}
       {const isLatest = $derived(number === page?.number)}
       {const again = $derived(repeatedIds(pages.slice(0, place + 1)))}
       <li
@@ -93,14 +100,17 @@ function stateOf(key: ShownKey, isRead: boolean): KeyState | undefined {
       >
         <span>
           {#each ids as id (id)}
-            {const isDuplicate = $derived([...again, ...repeated].includes(id))}
-            {const from = $derived(`${method}-${id}`)}
-            {const trip = $derived(isLatest && fetching && { from, span: tripOf(fetching, id) })}
+            {const isDuplicate = $derived([...again, ...repeatedIds(pages)].includes(id))}
+            {const isMoving = $derived(isLatest && !arrived.includes(id))}
+            {const trip = $derived({
+              from: `${method}-${id}`,
+              span: [leavesAt(id), leavesAt(id) + 1],
+            })}
             <b
-              data-part="{method}-page-{number}-{id}"
-              data-key-state={isDuplicate ? 'conflict' : trip && isMoving(id) ? 'match' : undefined}
-              style:visibility={trip && !hasLeft(id) ? 'hidden' : undefined}
-              {@attach trip && travel(() => progress, trip)}
+              data-part="{method}-received-{id}"
+              data-key-state={isMoving ? 'match' : isDuplicate ? 'conflict' : undefined}
+              style:visibility={isMoving && scanned < leavesAt(id) ? 'hidden' : undefined}
+              {@attach isMoving && travel(() => scanned, trip)}
             >
               {id}
             </b>
@@ -114,7 +124,7 @@ function stateOf(key: ShownKey, isRead: boolean): KeyState | undefined {
       </li>
     {/each}
   </ol>
-  {#if isJumping}<i {@attach travel(() => progress, jumpIn(state))}></i>{/if}
+  {#if scanned < 0}<i {@attach travel(() => scanned, jump)}></i>{/if}
 </div>
 
 <style>
@@ -156,12 +166,7 @@ span b {
   text-decoration: line-through;
 }
 
-.jumping .keys :global(i) {
-  visibility: hidden;
-}
-
 i {
-  position: absolute;
   outline: 3px solid var(--c-current);
 }
 

@@ -7,13 +7,9 @@ import { METHODS } from './world.ts';
 </script>
 
 <Figure scenario={pagination} question="What is on the next page?" storyPresses={2}>
-  {#snippet stage({ state, between })}
+  {#snippet stage(player)}
     <div class="ui-stack" style:--gap="var(--space-4)">
-      {#each METHODS as method (method)}<Lane
-          {method}
-          state={between?.after ?? state}
-          {between}
-        />{/each}
+      {#each METHODS as method (method)}<Lane {method} {player} />{/each}
     </div>
   {/snippet}
 </Figure>

@@ -11,6 +11,7 @@ const nth = $derived(Math.floor(position));
 </script>
 
 <span
+  class="ui-center"
   aria-hidden="true"
   {@attach travel(() => position - nth, { from: stops[nth], to: stops[nth + 1] })}
 >
@@ -18,26 +19,13 @@ const nth = $derived(Math.floor(position));
 </span>
 
 <style>
-span {
-  position: absolute;
-  display: flex;
-  align-items: center;
-  justify-content: center;
-}
-
+/* In a narrow figure, two lines fit the gap between the lists. */
 b {
   --m: var(--c-volatile);
-  flex: none;
-  padding: 2px;
+  width: max-content;
+  max-width: 8.5cqw;
   outline: 2px solid var(--highlight);
-  font: 700 var(--text-min) / 1.1 var(--font-mono);
+  font: 700 var(--text-min) / 1.25 var(--font-mono);
   text-align: center;
-}
-
-@container figure (width < 30rem) {
-  b {
-    width: min-content;
-    padding-inline: 0;
-  }
 }
 </style>

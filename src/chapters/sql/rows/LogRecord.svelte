@@ -3,7 +3,6 @@
 import Log from '../../../kit/draw/Log.svelte';
 import { hueOf } from '../../../kit/draw/lsm/layout.ts';
 import Medium from '../../../kit/draw/Medium.svelte';
-import { travel } from '../../../kit/draw/travel.svelte.ts';
 import Unsynced from '../../../kit/draw/Unsynced.svelte';
 import { cssPercent } from '../../../kit/ui/format.ts';
 import { type RowsState, recordParts } from './projection.ts';
@@ -11,8 +10,6 @@ import type { RowsEvent } from './world.ts';
 
 /** The width of the drawing, which fits the largest record. */
 const SCALE_BYTES = 90;
-/** The record is durable from the start of its trip, so it starts across the disk's edge. */
-const SYNC = { from: 'unsynced-record', span: [-0.8, 1] };
 
 interface Props {
   state: RowsState;
@@ -25,7 +22,8 @@ let { state, moving, progress }: Props = $props();
 const { record, fate, tornAtBytes } = $derived(state);
 const isTorn = $derived(tornAtBytes !== undefined);
 const isUnsynced = $derived(fate === 'volatile' && !isTorn);
-const isSyncing = $derived(moving === 'file.durable');
+/** A record is durable from the start of its way into the log, so it starts inside the disk. */
+const lift = $derived(moving === 'file.durable' ? 1.875 * (1 - progress) : 0);
 const status = $derived(isTorn ? `torn after ${tornAtBytes}` : fate === 'lost' ? fate : 'synced');
 const note = $derived(
   record && !isUnsynced
@@ -35,11 +33,7 @@ const note = $derived(
 </script>
 
 {#snippet parts({ length }: Uint8Array)}
-  <p
-    data-part="record"
-    style:width={cssPercent(length, SCALE_BYTES)}
-    {@attach isSyncing && travel(() => progress, SYNC)}
-  >
+  <p data-part="record" style:width={cssPercent(length, SCALE_BYTES)} style:bottom="{lift}rem">
     {#each recordParts(state) as { name, offset, sizeBytes }, place (place)}
       <span
         class={['ui-center', place > 0 && fate !== 'lost' ? 'entry-card' : 'shape']}
@@ -61,11 +55,11 @@ const note = $derived(
 
 <div style:--unsynced-wrap="normal">
   <Unsynced>
-    <div class="room" data-part="unsynced-record">
+    <div class="room">
       {#if record && isUnsynced}{@render parts(record)}{/if}
     </div>
   </Unsynced>
-  <Medium kind="disk" note={isSyncing ? '' : note}>
+  <Medium kind="disk" note={lift > 0 ? '' : note}>
     <Log --log-height="0">
       <div class="room">
         {#if record && !isUnsynced}{@render parts(record)}{/if}
@@ -80,13 +74,9 @@ p {
   position: relative;
   display: flex;
   height: 1.75rem;
+  margin-inline-start: var(--space-1);
   font-size: var(--text-min);
   line-height: 1;
-}
-
-/* On its way to the log, the record passes to the right of the disk's name. */
-.room {
-  margin-inline-start: var(--space-2);
 }
 
 span {

@@ -71,7 +71,7 @@ function listOf(column?: string): RowListData {
             {#each ['top', ...Array(slots + 1).keys()] as line (line)}
               <i
                 data-part="gap-{side}-{line}"
-                style="{edge}: calc(100% + 5px + var(--between) / 2)"
+                style="position: absolute; {edge}: calc(100% + 5px + var(--between) / 2)"
                 style:top={typeof line === 'number' ? cssPercent(line + 0.5, slots) : '-3.5rem'}
               ></i>
             {/each}
@@ -96,10 +96,6 @@ function listOf(column?: string): RowListData {
 div {
   --list-height: clamp(6rem, var(--stage-room, 23rem) - 15rem, 10.5rem);
   --absent-width: 15;
-}
-
-i {
-  position: absolute;
 }
 
 /* The first button has room for each of its labels, so that the second keeps its place too. */

@@ -41,8 +41,8 @@ interface Story {
 
 const ORDER_COUNT = TABLES.orders.rows.length;
 const CUSTOMER_COUNT = TABLES.customers.rows.length;
-/** The time of a move of the first order and of any other row, and the longest time of a step. */
-const [FIRST_LEG_MS, LEG_MS, STEP_MS_MAX] = [800, 600, 6000];
+/** The time in which the first order or the output moves, and the time for all other orders. */
+const [FIRST_MS, REST_MS] = [2500, 5500];
 
 const filter: Story = {
   plan: 'This plan has a scan of the table, and a filter.',
@@ -188,16 +188,13 @@ function currentTerms({ groups, currentGroup }: QueryState): readonly number[] {
 export function narrate(passage: QueryPassage): StepDrafts {
   const story = STORIES[passage.action.query];
   const [built, drained] = [passage.all('query.build').at(-1), passage.find('query.drained')];
+  const plan = passage.find('query.plan');
   const [first, ...others] = rowSteps(passage, story);
   const last = others.pop()!;
   const kinds = passage.after.operators.map(({ kind }) => kind);
   const legs = passage.entries.filter(isLeg);
-  const msOf = (from: number, end: number, legMs = LEG_MS): number =>
-    Math.min(passage.slice(from, end).entries.filter(isLeg).length * legMs, STEP_MS_MAX);
-  const start = built ? built.index + 1 : passage.first;
-  const plan = { caption: story.plan, at: passage.find('query.plan'), focus: kinds };
   return [
-    { ...plan, name: 'Plan', isDetail: true },
+    { name: 'Plan', caption: story.plan, at: plan, focus: kinds, isDetail: true },
     built && {
       name: 'Customers',
       phrase: 'The join loads the customers into memory',
@@ -206,7 +203,7 @@ export function narrate(passage: QueryPassage): StepDrafts {
       legs,
       focus: 'memory',
     },
-    { ...first!, phrase: story.phrases[0], motionMs: msOf(start, first!.at, FIRST_LEG_MS) },
+    { ...first!, phrase: story.phrases[0], motionMs: FIRST_MS },
     ...others.map((step) => ({ ...step, isDetail: true })),
     {
       ...last,
@@ -215,7 +212,7 @@ export function narrate(passage: QueryPassage): StepDrafts {
       caption: story.rest,
       legs,
       focus: kinds,
-      motionMs: msOf(first!.at, last.at),
+      motionMs: REST_MS,
     },
     story.output !== undefined && {
       name: 'Output',
@@ -224,7 +221,7 @@ export function narrate(passage: QueryPassage): StepDrafts {
       from: drained,
       at: passage.end - 1,
       legs,
-      motionMs: msOf(last.at, passage.end - 1),
+      motionMs: FIRST_MS,
       focus: 'result',
       code: { name: 'query.output', at: passage.find('query.result') },
     },
@@ -245,7 +242,7 @@ function isLeg({ event }: Recorded<QueryEvent>): boolean {
 }
 
 /** Returns a step for each order that the scan reads. */
-function rowSteps(passage: QueryPassage, story: Story): (StepDraft & { at: number })[] {
+function rowSteps(passage: QueryPassage, story: Story): StepDraft[] {
   const reads = passage.all('query.read').filter(({ event }) => event.table === 'orders');
   const end = passage.find('query.drained')?.index ?? passage.end - 1;
   return reads.map((read, position) => {
