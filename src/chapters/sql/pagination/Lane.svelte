@@ -73,7 +73,7 @@ function stateOf(key: ShownKey, isRead: boolean): KeyState | undefined {
     stage={page ? `read ${grouped(Math.floor(readCount))}` : ''}
     part="client {method}-client"
   />
-  <Statement text={page?.statement.replace(/\s+/g, ' ') ?? ''} highlight={page?.clause} />
+  <Statement text={page?.statement.replace(/\s+/g, ' ') ?? '\u00a0'} highlight={page?.clause} />
   <div class="keys">
     <KeyStrip
       name="Table orders"
@@ -96,7 +96,7 @@ function stateOf(key: ShownKey, isRead: boolean): KeyState | undefined {
       <li
         class="ui-cell"
         data-part={again.length > 0 ? 'duplicate' : 'page'}
-        style:grid-column={Math.min(number, PAGES_MAX + 1)}
+        style:grid-column={number > PAGES_MAX ? 'span 2 / -1' : number}
       >
         <span>
           {#each ids as id (id)}

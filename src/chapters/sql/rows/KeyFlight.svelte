@@ -28,4 +28,8 @@ b {
   font: 700 var(--text-min) / 1.25 var(--font-mono);
   text-align: center;
 }
+
+b:global([data-folded]) {
+  opacity: 0.45;
+}
 </style>

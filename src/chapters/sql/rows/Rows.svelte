@@ -101,7 +101,7 @@ div {
 /* The first button has room for each of its labels, so that the second keeps its place too. */
 :global([data-figure='rows'] .figure-actions > :first-child) {
   justify-content: center;
-  min-width: 11rem;
+  min-width: 11.5rem;
 }
 
 @container figure (width < 26rem) {

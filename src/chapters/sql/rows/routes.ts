@@ -22,6 +22,6 @@ export function routesOf(type: RowsEvent['type'] | undefined, state: RowsState):
       return { label, stops: [own, ...(key.column ? [beside, below] : []), `logged-${nth}`] };
     if (type !== 'shop.key' || key !== state.added.at(-1)) return [];
     const source = key.column ? ['key-0', gap(lineOf(row!))] : ['insert', gap('top')];
-    return { label, stops: [...source, beside, own] };
+    return { label, stops: [...new Set([...source, beside, own])] };
   });
 }

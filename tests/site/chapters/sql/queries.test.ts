@@ -48,7 +48,10 @@ function testQueries(cases: Case[]): void {
     const steps = player.stepsOf(0);
     const visited = steps.map(({ end }) => player.stateAt(end).current.orders);
     expect(new Set(visited.filter(Boolean)).size).toBe(read);
-    expect(steps.filter(({ isDetail }) => isDetail)).toHaveLength(read - 2);
+    const [plan, ...orders] = steps.filter(({ isDetail }) => isDetail);
+    expect([plan?.index, orders.length]).toEqual([0, read - 2]);
+    const played = steps.filter(({ isDetail }) => !isDetail).slice(0, -1);
+    expect(played.filter(({ phrase, legs }) => !phrase || !legs)).toEqual([]);
   });
 }
 

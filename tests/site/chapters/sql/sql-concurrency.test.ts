@@ -87,7 +87,7 @@ describe('sql/joins', () => {
         "The first query asks for the 100 orders. Its request and response make one round trip.",
         "The orders have no names, so the loop asks for the first order’s customer, and waits again.",
         "The loop repeats that for the other 99 orders, one round trip after another.",
-        "The loop took 101 round trips, and the page waited for 202 ms. Now load the same page with a join.",
+        "With a query for each name, the loop took 101 round trips, and the page waited for 202 ms. Now load the same page with a join.",
       ]
     `);
     const actions = [load('loop'), load('join')];

@@ -1,13 +1,14 @@
 // Tests the main interaction and the exercise of the chapters on rows, indexes, pagination and
 // the planner.
 
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
 import { indexes } from '../../../../src/chapters/sql/indexes/scenario.ts';
 import { pagination } from '../../../../src/chapters/sql/pagination/scenario.ts';
 import { START } from '../../../../src/chapters/sql/rows/check.ts';
 import { rows } from '../../../../src/chapters/sql/rows/scenario.ts';
 import {
   captionOf,
+  type Hooked,
   predict,
   press,
   startExercise,
@@ -29,6 +30,70 @@ async function solve(page: Page, id: string, answer: string): Promise<void> {
   await run.click();
   await expect(verdictOf(page, id)).toHaveAttribute('data-verdict', 'right');
 }
+
+/** Pauses inside a step of the last action. */
+function restInside(figure: Locator, index: number, progress: number): Promise<void> {
+  return figure.evaluate(
+    (root, [index, progress]) => {
+      const player = (root as unknown as Hooked).ferrisFigure;
+      player.restInside(player.stepsOf(player.run.spans.length - 1)[index]!, progress);
+    },
+    [index, progress] as const,
+  );
+}
+
+test('sql/rows: a cut during a trip keeps the order only if its record is drawn on the disk', async ({
+  page,
+}) => {
+  await page.goto('sql/rows/');
+  const root = await startFigure(page, 'rows');
+  const first = root.locator('.figure-actions > button').first();
+  const place = () =>
+    first.evaluate(({ offsetLeft, offsetWidth }: HTMLElement) => [offsetLeft, offsetWidth]);
+  const atStart = await place();
+  for (const step of [0, 1, 2, 3])
+    for (const progress of [0.02, 0.7]) {
+      await root.evaluate((figure) => (figure as unknown as Hooked).ferrisFigure.reset());
+      await restInside(root, step, progress);
+      await expect(root.locator('.flight')).toHaveCount([1, 1, 3, 0][step]!);
+      const disk = (await root.locator('[data-medium="disk"]').boundingBox())!;
+      const record = step < 2 ? null : await root.locator('[data-part="record"]').boundingBox();
+      const isOnDisk = record !== null && record.y >= disk.y;
+      expect(isOnDisk).toBe(step === 3);
+      for (const label of ['Crash mid-INSERT', 'Restart']) {
+        await expect(first).toHaveText(label);
+        expect(await place()).toEqual(atStart);
+        await first.click();
+        await toTheEnd(root);
+      }
+      const row = root.locator('[data-part~="new-row"]');
+      await expect(row).toHaveAttribute('data-concept', isOnDisk ? 'durable' : 'lost');
+    }
+});
+
+test('sql/pagination: OFFSET discards three keys before the duplicate arrives', async ({ page }) => {
+  await page.goto('sql/pagination/');
+  const root = await startFigure(page, 'pagination');
+  await root.getByRole('button', { name: 'Insert, then next page' }).click();
+  await toTheEnd(root);
+  const [offset, cursor] = [
+    root.locator('[data-method="offset"]'),
+    root.locator('[data-method="cursor"]'),
+  ];
+  const keys = (lane: Locator, state: string) => lane.locator(`.strip [data-key-state="${state}"]`);
+  await restInside(root, 1, 0.6);
+  await expect(keys(offset, 'read')).toHaveText(['14', '15', '16']);
+  await expect(keys(offset, 'match')).toHaveText(['13']);
+  await expect(offset).toContainText('read 4');
+  await expect(offset).not.toContainText('duplicate');
+  await restInside(root, 1, 0.7);
+  await expect(offset.locator('li [data-key-state="conflict"]')).toHaveText(['13', '13']);
+  await restInside(root, 2, 0.2);
+  await expect(cursor).toContainText('read 0');
+  await restInside(root, 2, 0.99);
+  await expect(keys(cursor, 'read')).toHaveCount(0);
+  await expect(keys(cursor, 'match')).toHaveText(['10', '11', '12']);
+});
 
 test('sql/rows: a power cut loses a row together with its index entries', {
   tag: '@phone',

@@ -11,11 +11,13 @@ import {
 import { pagination, repeatedIds } from '../../../../src/chapters/sql/pagination/scenario.ts';
 import { jsonCosts } from '../../../../src/chapters/sql/rows/facts.ts';
 import { recordParts } from '../../../../src/chapters/sql/rows/projection.ts';
+import { routesOf } from '../../../../src/chapters/sql/rows/routes.ts';
 import { firstInsert, rows } from '../../../../src/chapters/sql/rows/scenario.ts';
 import { stretchesOf } from '../../../../src/kit/draw/sql/key-strip.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import { keysRead, rangesIn, readsIn } from '../../../../src/kit/worlds/sql/events.ts';
 import { shopStatements } from '../../../../src/kit/worlds/sql/shop.ts';
 import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
@@ -34,7 +36,7 @@ describe('sql/rows', () => {
         "The row is stored under its primary key, 4. The other columns are the value.",
         "Each index gets one more key, which ends with the row’s ID: (1, 4) and (new, 4).",
         "The store appends 3 keys to its log, as one record of 87 bytes that is not synced yet.",
-        "The log is synced, and the INSERT returns. The order is durable, and is stored as 3 keys.",
+        "The log is synced, and the INSERT returns. The order is durable, and is stored as 3 keys: the row, and an entry for each index.",
       ]
     `);
   });
@@ -63,6 +65,30 @@ describe('sql/rows', () => {
       const rowCount = after >= syncedAfter ? 4 : 3;
       expect(event).toHaveProperty('keys.length', rowCount * (1 + indexCount));
     }
+  });
+
+  test('each key travels to its sorted line, and then to its part of the record', () => {
+    const player = new Player(rows);
+    const routes = player.entries.flatMap(({ event, index }) =>
+      routesOf(event.type, player.stateAt(index + 1)),
+    );
+    expect(routes.map(({ label, stops }) => `${label}: ${stops.join(' ')}`)).toEqual([
+      'row 4: insert gap-0-top gap-0-3 key-0',
+      '1, 4: key-0 gap-0-3 gap-0-1 key-1',
+      'new, 4: key-0 gap-1-3 gap-1-0 key-2',
+      'row 4: key-0 logged-0',
+      '1, 4: key-1 gap-0-1 gap-0-4 logged-1',
+      'new, 4: key-2 gap-1-0 gap-1-4 logged-2',
+    ]);
+  });
+
+  test('the fault is the first button in every state, also in a full figure', () => {
+    const more = [{ do: 'insert' }, { do: 'insert' }, { do: 'cut' }] as const;
+    const player = new Player({ ...rows, script: [...rows.script, ...more] });
+    const firsts = player.entries.map(({ index }) => rows.buttons(player.stateAt(index + 1))[0]);
+    expect(new Set(firsts.map((button) => button?.action.do))).toEqual(
+      new Set(['interrupt', 'cut', 'restart']),
+    );
   });
 
   test('a cut before the sync tears the record after the row’s own bytes', () => {
@@ -112,7 +138,7 @@ describe('sql/indexes: scattered rows', () => {
     expect(sentencesOf(scatteredRows, 'act', { do: 'query' })).toMatchInlineSnapshot(`
       [
         "The table is sorted by order ID, not by customer, so the query tests every row.",
-        "The query read all 120 rows to find 4. Add an index, and compare.",
+        "The table is not sorted by customer, so the query read all 120 rows to find 4. Add an index, and compare.",
       ]
     `);
     expect(sentencesOf(scatteredRows, 'act', { do: 'index' })).toMatchInlineSnapshot(`
@@ -120,7 +146,7 @@ describe('sql/indexes: scattered rows', () => {
         "The index copies the customer_id of every row, and keeps the copies in sorted order.",
         "In the index, the 4 entries of customer 14 are adjacent, so the query reads only that range.",
         "Each entry points to its row, so the query looks up only those rows.",
-        "The query read 8 keys instead of 120: 4 index entries and 4 rows.",
+        "The customer’s entries are adjacent, so the query read 8 keys instead of 120: 4 index entries and 4 rows.",
       ]
     `);
   });
