@@ -75,7 +75,7 @@ test('sql/joins: a later figure shows the code of its step', async ({ page }) =>
   await page.goto('sql/joins/#hash-joins');
   const root = await startFigure(page, 'join-methods');
   await root.getByRole('button', { name: 'Code', exact: true }).click();
-  await root.getByRole('button', { name: 'Nested loop', exact: true }).click();
+  await root.getByRole('button', { name: 'Step forward' }).click();
   await expect(root.getByRole('region', { name: 'Code' })).toContainText('createQuery', {
     timeout: 20_000,
   });

@@ -71,7 +71,9 @@ test('sql/rows: a cut during a trip keeps the order only if its record is drawn 
     }
 });
 
-test('sql/pagination: OFFSET discards three keys before the duplicate arrives', async ({ page }) => {
+test('sql/pagination: OFFSET discards three keys before the duplicate arrives', async ({
+  page,
+}) => {
   await page.goto('sql/pagination/');
   const root = await startFigure(page, 'pagination');
   await root.getByRole('button', { name: 'Insert, then next page' }).click();
