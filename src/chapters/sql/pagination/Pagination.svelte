@@ -7,9 +7,9 @@ import { METHODS } from './world.ts';
 </script>
 
 <Figure scenario={pagination} question="What is on the next page?" storyPresses={2}>
-  {#snippet stage({ state })}
+  {#snippet stage(player)}
     <div class="ui-stack" style:--gap="var(--space-4)">
-      {#each METHODS as method (method)}<Lane {method} {state} />{/each}
+      {#each METHODS as method (method)}<Lane {method} {player} />{/each}
     </div>
   {/snippet}
 </Figure>

@@ -6,28 +6,45 @@ import Medium from '../../../kit/draw/Medium.svelte';
 import Unsynced from '../../../kit/draw/Unsynced.svelte';
 import { cssPercent } from '../../../kit/ui/format.ts';
 import { type RowsState, recordParts } from './projection.ts';
+import type { RowsEvent } from './world.ts';
 
 /** The width of the drawing, which fits the largest record. */
 const SCALE_BYTES = 90;
 
-let { state }: { state: RowsState } = $props();
+interface Props {
+  state: RowsState;
+  /** The type of the event that is in motion, and its progress. */
+  moving: RowsEvent['type'] | undefined;
+  progress: number;
+}
+let { state, moving, progress }: Props = $props();
 
 const { record, fate, tornAtBytes } = $derived(state);
 const isTorn = $derived(tornAtBytes !== undefined);
 const isUnsynced = $derived(fate === 'volatile' && !isTorn);
+/** A record is durable from the start of its way into the log, so it starts inside the disk. */
+const lift = $derived(moving === 'file.durable' ? 1.875 * (1 - progress) : 0);
 const status = $derived(isTorn ? `torn after ${tornAtBytes}` : fate === 'lost' ? fate : 'synced');
+const note = $derived(
+  record && !isUnsynced
+    ? `one new record, ${record.length} bytes, ${status}`
+    : 'earlier records not shown',
+);
 </script>
 
 {#snippet parts({ length }: Uint8Array)}
-  <p data-part="record" style:width={cssPercent(length, SCALE_BYTES)}>
+  <p data-part="record" style:width={cssPercent(length, SCALE_BYTES)} style:bottom="{lift}rem">
     {#each recordParts(state) as { name, offset, sizeBytes }, place (place)}
       <span
         class={['ui-center', place > 0 && fate !== 'lost' ? 'entry-card' : 'shape']}
         data-concept={isUnsynced ? fate : undefined}
+        data-part="logged-{place - 1}"
         style:flex-grow={sizeBytes}
         style:--hue={hueOf(name)}
       >
-        {#if offset + sizeBytes <= (tornAtBytes ?? Infinity)}<b>{name}</b>{sizeBytes} B{/if}
+        {#if moving !== 'file.append' && offset + sizeBytes <= (tornAtBytes ?? Infinity)}
+          <b>{name}</b>{sizeBytes} B
+        {/if}
       </span>
     {/each}
     {#if tornAtBytes !== undefined}
@@ -42,12 +59,7 @@ const status = $derived(isTorn ? `torn after ${tornAtBytes}` : fate === 'lost' ?
       {#if record && isUnsynced}{@render parts(record)}{/if}
     </div>
   </Unsynced>
-  <Medium
-    kind="disk"
-    note={record && !isUnsynced
-      ? `one new record, ${record.length} bytes, ${status}`
-      : 'earlier records not shown'}
-  >
+  <Medium kind="disk" note={lift > 0 ? '' : note}>
     <Log --log-height="0">
       <div class="room">
         {#if record && !isUnsynced}{@render parts(record)}{/if}
@@ -62,6 +74,7 @@ p {
   position: relative;
   display: flex;
   height: 1.75rem;
+  margin-inline-start: var(--space-1);
   font-size: var(--text-min);
   line-height: 1;
 }
