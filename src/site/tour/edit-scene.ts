@@ -20,6 +20,7 @@ export function removeSync(write: Write): Scene {
         appendStep(passage),
         {
           name: 'Reply',
+          phrase: 'The edited store replies at once',
           caption:
             'The edited store skips the sync, and acknowledges the write as durable. Reads find the write, so nothing looks wrong to the client.',
           focus: 'client',
@@ -32,7 +33,6 @@ export function removeSync(write: Write): Scene {
           name: 'Restart',
           caption: sentence`${writeText(write)} is ${LOST} again. Only a power cut reveals this bug, which is why databases are tested with simulated ones. The edit ends with this stop.`,
           focus: 'client',
-          motionMs: 0,
         },
       ],
     },

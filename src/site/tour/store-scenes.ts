@@ -13,6 +13,7 @@ import { type LsmScenario, storageLab } from '../../kit/worlds/lsm/scenario.ts';
 import { allPlaces, type LsmState, type Place, partOf } from '../../kit/worlds/lsm/state.ts';
 import { word } from '../../kit/worlds/lsm/words.ts';
 import type { LsmAction } from '../../kit/worlds/lsm/world.ts';
+import { paced } from '../../kit/worlds/store/paced.ts';
 import { type Press, type Scene, writeText } from './scene.ts';
 
 interface StoreStop extends Partial<Pick<LsmScenario, 'create' | 'poster' | 'setupCount'>> {
@@ -27,6 +28,8 @@ interface StoreStop extends Partial<Pick<LsmScenario, 'create' | 'poster' | 'set
 
 const put = (write: Write): LsmAction => ({ do: 'put', ...write });
 
+/** The time for a step with several trips. */
+const SERIES_MS = 3000;
 /** A search for this key passes the tower of `pig`, so it skips entries whatever the reader's key. */
 const SOUGHT = 'yak';
 /** Earlier writes, which are synced and not in key order. The seed gives the first a tall tower. */
@@ -49,16 +52,17 @@ export const CUT: Press = {
 
 export function storeScene({ presses, steps, beginning, ...stop }: StoreStop, levels = 0): Scene {
   const { script, prompt, setupCount = script.length } = stop;
+  const setup = [{ caption: beginning ?? prompt, motionMs: 0 }];
   const player = new Player({
     ...storageLab,
     ...stop,
     id: 'tour',
     setupCount,
-    prologue: () => [{ caption: beginning ?? prompt }],
+    prologue: () => setup,
     narrate: (passage) =>
       script.slice(0, setupCount).includes(passage.action)
-        ? [{ caption: beginning ?? prompt }]
-        : (steps[passage.action.do]?.(passage) ?? []),
+        ? setup
+        : paced(steps[passage.action.do]?.(passage) ?? []),
   });
   return { player, presses, Drawing: StoreMap, props: { levels } };
 }
@@ -77,6 +81,7 @@ function copiesIn(kind: Place['kind'], state: LsmState): string[] {
 export function appendStep(passage: LsmPassage): StepDraft {
   return {
     name: 'Append',
+    phrase: 'The write is appended to a log',
     caption: sentence`The store appends ${writeText(passage.action as Write)} to a file, its log. The record is not on the disk yet, only in the operating system’s page cache.`,
     from: passage.find('client.write'),
     at: passage.find('wal.append'),
@@ -90,7 +95,6 @@ export function outageStep(passage: LsmPassage, caption: CaptionSource): StepDra
     name: 'Power cut',
     caption,
     at: passage.find('power.restored')?.index,
-    motionMs: 0,
     focus: 'memory',
   };
 }
@@ -106,8 +110,9 @@ export function loseWrite(): Scene {
         appendStep(passage),
         {
           name: 'Reply',
+          phrase: 'The store keeps a copy, and replies',
           caption:
-            'The store keeps a copy in memory, and acknowledges the write without waiting for the disk. The client now believes that the write is safe.',
+            'The store has acknowledged the write, so the client believes that it is safe. But the log file’s new record is only in the operating system’s page cache, not on the disk.',
           focus: 'client',
           legs: passage.all('store.write.acknowledge'),
         },
@@ -116,7 +121,10 @@ export function loseWrite(): Scene {
         outageStep(passage, 'The power cut erases the memory, including the page cache.'),
         {
           name: 'Restart',
-          caption: sentence`The store restarts, and ${writeText(passage.after.lost[0] as Write)} is ${LOST}, although it was acknowledged. Writing to a file does not put the bytes on the disk.`,
+          phrase: 'The store restarts from its log',
+          legs: passage.all('memtable.insert'),
+          motionMs: SERIES_MS,
+          caption: sentence`After the restart, ${writeText(passage.after.lost[0] as Write)} is ${LOST}, although it was acknowledged. Writing to a file does not put the bytes on the disk.`,
           focus: 'client',
         },
       ],
@@ -134,6 +142,7 @@ export function syncWrite(write: Write): Scene {
         appendStep(passage),
         {
           name: 'Sync',
+          phrase: 'A sync copies the record to disk',
           caption: sentence`The store syncs the log while the client waits, which makes the record ${DURABLE}.`,
           at: passage.all('file.durable').at(-1),
           legs: passage.all('file.durable').slice(-1),
@@ -141,8 +150,8 @@ export function syncWrite(write: Write): Scene {
         },
         {
           name: 'Reply',
-          caption:
-            'The store updates its memory and acknowledges the write only after the sync. Because the log is written first, it is called a write-ahead log.',
+          phrase: 'Only then does the store reply',
+          caption: sentence`The store updates its memory and acknowledges the write only after a sync has made the record ${DURABLE}. Because the log is written first, it is called a write-ahead log.`,
           focus: 'client',
           legs: passage.all('store.write.acknowledge'),
         },
@@ -161,16 +170,17 @@ export function recoverWrite(write: Write): Scene {
         outageStep(passage, 'The memory is erased, but every record of the log is on the disk.'),
         {
           name: 'Replay',
+          phrase: 'The store repeats each logged write',
           caption: 'On restart, the store reads its log and repeats each write. This is recovery.',
           from: passage.find('memtable.insert'),
           at: passage.all('memtable.insert').at(-1),
           legs: passage.all('memtable.insert'),
+          motionMs: SERIES_MS,
         },
         {
           name: 'Result',
-          caption: sentence`${writeText(write)} is back. The store acknowledges only what the log has on disk, so recovery restores every acknowledged write.`,
+          caption: sentence`${writeText(write)} is back, because recovery has replayed the log. The store acknowledges only what the log has on disk, so recovery restores every acknowledged write.`,
           focus: copiesIn('memtable', passage.after),
-          motionMs: 0,
         },
       ],
     },
@@ -182,8 +192,7 @@ function searchStep({ entries }: Place): StepDraft {
   const skipped = levels.filter((level, index) => level >= entries[index]!.height!);
   return {
     name: 'Search',
-    caption: sentence`The memtable is a skip list, sorted by bytes (capitals first). A search for ${word(SOUGHT)} takes the highest links, and jumps over ${skipped.length} of the ${entries.length} entries. In a long list, it skips nearly all.`,
-    motionMs: 0,
+    caption: sentence`The copy in memory, or memtable, is a skip list, sorted by bytes (capitals first). A search for ${word(SOUGHT)} takes the highest links, and skips ${skipped.length} of ${entries.length} entries, or nearly all of a long list.`,
   };
 }
 
@@ -207,6 +216,7 @@ export function sortWrite(write: Write): Scene {
         },
         {
           name: 'Insert',
+          phrase: 'Memory keeps the entries in key order',
           caption: sentence`The store inserts ${word(write.key)} into the memtable, its copy in memory, in key order. Some entries have towers of links that jump over others.`,
           legs: passage.all('memtable.insert'),
           at: passage.find('memtable.insert'),
@@ -222,10 +232,12 @@ export function flushWrite(write: Write): Scene {
   const flush = (passage: LsmPassage): StepDrafts => [
     {
       name: 'Write',
+      phrase: 'The sorted entries become a synced file',
       caption: 'The store writes the entries to the table in key order, and syncs the file.',
       from: passage.find('memtable.freeze'),
       at: passage.find('file.durable', ({ event }) => event.file.endsWith('.sst')),
-      legs: tableLegs(passage),
+      legs: tableLegs(passage).filter(({ event }) => 'file' in event),
+      motionMs: SERIES_MS,
       focus: passage.after.tables.map((table) => partOf(table)),
     },
     {

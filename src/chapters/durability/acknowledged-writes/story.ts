@@ -156,6 +156,7 @@ function restarted(passage: OrdersPassage): StepDrafts {
         caption: sentence`Recovery finds that ${DURABLE} data is missing, so the store refuses to open with ${code(refusal.code)}.`,
         focus: 'disk',
         code: passage.all('wal.replay.bad').at(-1) ?? 'refused',
+        motionMs: 0,
       },
     ];
   if (!passage.find('store.open.end'))
@@ -165,6 +166,7 @@ function restarted(passage: OrdersPassage): StepDrafts {
         caption: 'The store begins to recover from its log.',
         focus: 'disk',
         code: 'interrupted',
+        motionMs: 0,
       },
     ];
   return [replayed(passage), ...outcomes(before.store, after.store)];
@@ -197,12 +199,11 @@ function outcomes(before: StoreState, after: StoreState): StepDraft[] {
   const [kept = [], gone = [], lost = [], broken = []] = (
     ['kept', 'gone', 'lost', 'broken'] as const
   ).map((verdict) => writesWithVerdict(after, verdict).filter((write) => !wasMissing(write)));
-  const step = (writes: readonly WriteState[], code: string, phrase: string, rest: Caption) =>
+  const step = (writes: readonly WriteState[], code: string, rest: Caption) =>
     writes.length > 0
       ? [
           {
             name: nameOf(writes),
-            phrase: `${nameOf(writes)}: ${phrase}`,
             caption: [
               capitalize(namesOf(writes)),
               writes.length === 1 ? ' was ' : ' were ',
@@ -210,7 +211,10 @@ function outcomes(before: StoreState, after: StoreState): StepDraft[] {
             ],
             focus: partsOf(writes),
             code,
-            ...(writes !== unknown && TRAVEL),
+            ...(writes !== unknown && {
+              ...TRAVEL,
+              phrase: `The client looks for ${nameOf(writes).toLowerCase()}`,
+            }),
           },
         ]
       : [];
@@ -221,23 +225,21 @@ function outcomes(before: StoreState, after: StoreState): StepDraft[] {
   const rejected = gone.filter((write) => isRejected(write, after));
   const dropped = gone.filter((write) => !rejected.includes(write));
   return [
-    ...step(rejected, 'replayed', 'rejected earlier', ['rejected, and never reached the log.']),
-    ...step(dropped, 'replayed', 'missing, but never acknowledged', [
+    ...step(rejected, 'replayed', ['rejected, and never reached the log.']),
+    ...step(dropped, 'replayed', [
       'lost, but never acknowledged, so no promise was broken. An unacknowledged order can also survive.',
     ]),
-    ...step(unknown, 'unacknowledged', 'recovered, but never acknowledged', [
+    ...step(unknown, 'unacknowledged', [
       'never acknowledged, but had reached the disk, and survived.',
     ]),
     ...step(
       lost,
       'unsynced',
-      'acknowledged, but missing',
       sentence`acknowledged and then ${LOST}: with sync ${modes}, the store acknowledges a write without waiting for the disk.`,
     ),
     ...step(
       broken,
       'unstored',
-      'synced, but missing',
       sentence`acknowledged as ${DURABLE} and then lost, because the disk lied about its syncs.`,
     ),
   ];

@@ -25,8 +25,6 @@ type LogPassage = Passage<LogAction, LogBytesState, LogEvent>;
 const LENGTH = { field: 'length', text: 'length' } as const;
 const CHECKSUM = { field: 'checksum', text: 'checksum' } as const;
 
-/** Only the end of recovery is visible, so its events play quickly. */
-const RECOVERY_MS = 600;
 /** After a power cut, the drawing marks each record in turn. */
 const READING_MS = 2400;
 
@@ -38,7 +36,7 @@ export function narrate(passage: LogPassage): StepDrafts {
     const caption = isLogged
       ? sentence`The store logs ${text} as a record with its own ${CHECKSUM}.`
       : sentence`The store has stopped, so it does not log ${text}.`;
-    return [{ caption, focus: 'log', code: isLogged ? 'log.checksum' : 'nothing' }];
+    return [{ caption, focus: 'log', code: isLogged ? 'log.checksum' : 'nothing', motionMs: 0 }];
   }
   const rejected = passage.stepAt('log.reject', 'log');
   if (rejected) return [rejected];
@@ -46,7 +44,8 @@ export function narrate(passage: LogPassage): StepDrafts {
   const recovery = recoveryOf(after, DEFAULT_MODE);
   const verdict = recovery.phase === 'refused' ? 'refusal' : recovery.bad[0] && 'torn tail';
   const lastRecord = passage.all('wal.replay.record').at(-1);
-  const result = { name: 'Recover', focus: 'outcome', code: verdict ?? lastRecord ?? 'summary' };
+  const decision = verdict ?? lastRecord ?? 'summary';
+  const result = { name: 'Recover', focus: 'outcome', code: decision, motionMs: 0 };
   const cut = passage.find('log.cut');
   if (cut)
     return [...cutSteps(passage, cut), { ...result, caption: cutResultOf(passage, recovery) }];
@@ -56,7 +55,7 @@ export function narrate(passage: LogPassage): StepDrafts {
   return [
     changeStep(passage),
     damageStep(passage, recovery),
-    { ...result, caption: resultOf(recovery, after.log) + loss, motionMs: RECOVERY_MS },
+    { ...result, caption: resultOf(recovery, after.log) + loss },
   ];
 }
 
@@ -198,7 +197,7 @@ function damageStep(passage: LogPassage, { bad: [first] }: RecoveryState): StepD
     caption,
     at,
     focus: 'checksums',
-    motionMs: RECOVERY_MS,
+    motionMs: 0,
     code: passage.find('wal.replay.bad'),
   };
 }

@@ -16,7 +16,7 @@ export const flushCrash: LsmScenario = {
     const steps = storageLab.narrate(passage);
     if (passage.action.do !== 'flush' || passage.after.manifest.isSynced) return steps;
     const caption = 'The store appends an edit to the manifest, but has not synced it yet.';
-    return [...steps, { caption, focus: 'manifest' }];
+    return [...steps, { caption, focus: 'manifest', motionMs: 0 }];
   },
   prompt:
     'Three writes are in memory and in the log. Start the flush, and cut the power at any of its steps.',

@@ -6,6 +6,7 @@ import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { listText, plural } from '../../../kit/ui/format.ts';
+import { paced } from '../../../kit/worlds/store/paced.ts';
 import { replayStep } from '../../../kit/worlds/store/replay.ts';
 import { operationsText } from './actions.ts';
 import { recordsOf } from './files.ts';
@@ -19,7 +20,7 @@ const HAS_CODE = /^(?:wal\.(?:append|sync)|memtable\.|store\.flush\.)/;
 const MOVE_MS = 2000;
 
 export function narrate(passage: CrashPassage): StepDrafts {
-  if (passage.action.do !== 'restart') return newLogSteps(passage) ?? narrateOthers(passage);
+  if (passage.action.do !== 'restart') return paced(newLogSteps(passage) ?? narrateOthers(passage));
   const loaded = passage.find('manifest.load', ({ event }) => event.tables.length > 0);
   const replay = replayStep(passage.all('memtable.insert'));
   const ended = passage.all('wal.replay.end').findLast(({ event }) => event.records > 0);
@@ -109,6 +110,7 @@ function stopStep(passage: CrashPassage): StepDraft | undefined {
       name: 'Header',
       caption: `The torn tail is still in log ${closed.event.log}. Recovery has ignored it, because the next log’s header records where log ${closed.event.log} ended.`,
       at: opened,
+      motionMs: 0,
       focus: 'header',
     }
   );

@@ -9,6 +9,7 @@ import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { visible } from '../../../kit/worlds/lsm/words.ts';
 import { bitsOf, bitText, hashCount } from '../../../kit/worlds/projections/hash.ts';
+import { paced } from '../../../kit/worlds/store/paced.ts';
 import type { HashFigureState } from './projection.ts';
 import type { ClientEvent, HashAction, HashFigureEvent } from './world.ts';
 
@@ -26,7 +27,7 @@ export function narrate(passage: HashPassage): StepDrafts {
   const { action } = passage;
   const last = passage.entries.at(-1);
   if (!last || !('key' in action))
-    return [passage.stepAt(last, 'memory', action.do === 'cut' ? 'Restart' : 'List')];
+    return paced([passage.stepAt(last, 'memory', action.do === 'cut' ? 'Restart' : 'List')]);
   const pick = passage.find('hash.pick');
   if (!pick || pick === last) return [passage.stepAt(last, 'client')];
   const { bucket, buckets, hash, key } = pick.event;

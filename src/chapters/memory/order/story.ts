@@ -6,6 +6,7 @@ import type { CaptionPart } from '../../../kit/play/caption.ts';
 import { code, keyCode, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, plural } from '../../../kit/ui/format.ts';
+import { paced } from '../../../kit/worlds/store/paced.ts';
 import { RANGE, type Side } from './keys.ts';
 import { checkedIn, type OrderState } from './projection.ts';
 import type { ClientEvent, OrderAction, OrderEvent } from './world.ts';
@@ -21,13 +22,14 @@ type OrderPassage = Passage<OrderAction, OrderState, OrderEvent>;
 export function narrate(passage: OrderPassage): StepDrafts {
   const { action, after } = passage;
   if (!('key' in action)) return scanned(passage);
-  if (action.do === 'put') return [passage.stepAt('memtable.insert', `key-${action.key}`)];
+  if (action.do === 'put') return paced([passage.stepAt('memtable.insert', `key-${action.key}`)]);
   const [inHash, inSorted] = [checkedIn(after, 'hash'), checkedIn(after, 'sorted')];
   return [
     {
       name: 'Hash table',
       caption: sentence`The hash of ${name(action.key)} selects one bucket, in which the table checks ${entries(inHash)}.`,
       at: passage.find('client.answer'),
+      motionMs: 0,
       focus: 'hash',
       code: 'hash get',
     },
@@ -67,6 +69,7 @@ function scanned(passage: OrderPassage): StepDrafts {
       name: 'Fill',
       caption: `Each strip stands for ${grouped(begin.event.scan.size)} keys, and is shaded where a key is checked. The range still holds the same ${found}.`,
       at: begin,
+      motionMs: 0,
       focus: ['hash', 'sorted'],
     },
     {

@@ -3,6 +3,7 @@
 
 import { compareBytes, utf8 } from '../../../kit/engine.ts';
 import { oneOf } from '../../../kit/play/action-schema.ts';
+import { GLANCE_MS } from '../../../kit/play/pace.ts';
 import { type Context, defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
@@ -113,6 +114,7 @@ function narrate(passage: Passage<CompareAction, CompareState, CompareEvent>): S
     {
       caption: sentence`The loop subtracts each pair of bytes. The cast ${code('as number')} is only for the type checker, and converts nothing.`,
       at: passage.all('compare.bytes').at(-1),
+      motionMs: GLANCE_MS, // only the outline moves, from byte to byte
       focus: 'code',
     },
     {

@@ -5,6 +5,7 @@ import type { Descriptions } from '../../../kit/events/description.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
+import { paced } from '../../../kit/worlds/store/paced.ts';
 import { type BothState, costOf, heightOf, measureOf } from './projection.ts';
 import type { Kind, Load } from './workload.ts';
 import type { BothAction, BothEvent, ClientEvent } from './world.ts';
@@ -60,7 +61,7 @@ function costText(state: BothState): string {
 export function narrateBoth(passage: BothPassage): StepDrafts {
   const { action, entries, after, end } = passage;
   if (!entries[0]) return [{ caption: 'Nothing changes.', code: 'nothing' }];
-  if (action.do === 'open') return [passage.stepAt('client.open', 'disk')];
+  if (action.do === 'open') return paced([passage.stepAt('client.open', 'disk')]);
   if (passage.all('client.write').length === 1 && action.kind !== 'mixed')
     return narrateBatch(passage, action.operations);
   const read = passage.find('btree.page.read') ? 'read' : 'cached';

@@ -12,6 +12,8 @@ type FilterPassage = Passage<FilterAction, FilterState, FilterEvent>;
 
 /** A step in which a key's lines travel to its bits. */
 const PROBING = { isContinuous: true, motionMs: 2400, focus: 'probe' } as const;
+/** The time in which many keys are added or queried. */
+const SERIES_MS = 3000;
 
 export function narrate(passage: FilterPassage): StepDrafts {
   const { action, before, after, end } = passage;
@@ -82,6 +84,8 @@ function built(passage: FilterPassage): StepDrafts {
       name: 'Other keys',
       at: passage.end,
       code: 'lastKey',
+      phrase: 'Every other key sets its bits too',
+      motionMs: SERIES_MS,
       focus: 'memory',
       caption: 'Every other key sets its bits in the same way, and some bits are shared.',
     },
@@ -103,6 +107,7 @@ function askedMany({ before, after, end }: FilterPassage, count: number): StepDr
         focus: 'memory',
         name: 'Answers',
         code: 'maybe',
+        motionMs: 0,
         caption: `All ${grouped(count)} stored keys get a “maybe.” The filter never gives a false negative.`,
       },
     ];
@@ -112,6 +117,8 @@ function askedMany({ before, after, end }: FilterPassage, count: number): StepDr
       focus: 'unfiltered',
       name: 'Queries',
       code: 'unfiltered',
+      phrase: 'Only a “maybe” costs a disk read',
+      motionMs: SERIES_MS,
       caption: `Without a filter, each of these ${grouped(missing)} missing keys would cost a disk read.`,
     },
     {

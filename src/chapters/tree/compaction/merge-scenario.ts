@@ -240,6 +240,7 @@ function narrateRead(passage: MergePassage): StepDrafts {
       focus: ['found', 'result', deleted.length > 0 ? 'after' : 'before'],
       code: codeOfRead(passage),
       caption: resultOfRead(passage),
+      motionMs: 0,
     },
   ];
 }
@@ -297,7 +298,8 @@ function narrateMerge(passage: MergePassage): StepDrafts {
     passage.action.do === 'compact' && {
       name: 'Read',
       from: passage.find('lookup.ask'),
-      motionMs: TABLE_MS,
+      motionMs: CHANGE_MS,
+      phrase: sentence`A read searches for ${word(READ_KEY)}`,
       focus: ['found', 'after'],
       code: codeOfRead(passage),
       caption: sentence`A read of ${word(READ_KEY)} now checks ${plural(after, 'table')}${gain}.`,

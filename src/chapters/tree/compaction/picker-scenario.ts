@@ -15,6 +15,7 @@ import {
   projectLevels,
   runCount,
 } from '../../../kit/worlds/projections/levels.ts';
+import { paced } from '../../../kit/worlds/store/paced.ts';
 import { type PickerAction, type PickerEvent, PickerWorld, WRITES } from './picker-world.ts';
 
 export interface PickerState {
@@ -45,7 +46,7 @@ export const beatThePicker = defineScenario<PickerWorld, PickerAction, PickerSta
   project,
   opening: `The client has ${WRITES.length} writes to make, and automatic compaction is off.`,
   prompt: 'Make the next write, or select some tables and choose the level to compact them into.',
-  narrate,
+  narrate: (passage) => paced(narrate(passage)),
   events: {
     'picker.write': ({ write, what }) => `Write ${write} of ${WRITES.length}: ${what}.`,
     'picker.refused': ({ message }) =>

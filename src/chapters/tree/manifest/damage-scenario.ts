@@ -8,6 +8,7 @@ import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { listText, plural } from '../../../kit/ui/format.ts';
+import { paced } from '../../../kit/worlds/store/paced.ts';
 import { type DamageAction, type DamageEvent, DamageWorld, type Reading } from './damage-world.ts';
 
 interface DamageState {
@@ -76,7 +77,7 @@ export const damage = defineScenario<DamageWorld, DamageAction, DamageState, Dam
   opening: 'There are two empty directories, one for a database and one for its backup.',
   prompt:
     'The database is intact, and has a backup. Press a file to select it, flip one of its bits, and then read the keys.',
-  narrate,
+  narrate: (passage) => paced(narrate(passage)),
   events,
   buttons,
 });

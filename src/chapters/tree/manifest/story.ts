@@ -7,6 +7,7 @@ import { tablesText } from '../../../kit/events/store.ts';
 import type { CaptionPart } from '../../../kit/play/caption.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { listText, plural } from '../../../kit/ui/format.ts';
+import { paced } from '../../../kit/worlds/store/paced.ts';
 import { tableNumber } from '../../../kit/worlds/store/tables.ts';
 import type { ManifestState } from './projection.ts';
 import { editsOf, tablesOf, unsyncedOf } from './view.ts';
@@ -37,17 +38,17 @@ const partsOf = (tables: readonly number[]) => tables.map((number) => `table-${n
 
 export function narrateManifest(passage: ManifestPassage): StepDrafts {
   const begun = passage.find('compaction.begin') ?? passage.find('store.flush.begin');
-  const steps = [
+  const steps = paced([
     passage.stepAt('client.scan', partsOf(passage.after.pinnedTables), 'Scan'),
     cleanupStep(passage.slice(passage.first, begun?.index)),
     ...(begun ? changeSteps(passage.slice(begun.index)) : []),
     ...restartSteps(passage),
-  ].filter((step) => !!step);
+  ]);
   if (steps.length > 0) return steps;
   const last = passage.entries.at(-1);
   if (!last) return [{ caption: 'There is nothing to do.', focus: 'disk', code: 'nothing' }];
   const code = last.event.type === 'client.scan-end' ? 'nothing' : 'interrupted';
-  return [{ caption: passage.describe(last), focus: 'disk', code }];
+  return [{ caption: passage.describe(last), focus: 'disk', code, motionMs: 0 }];
 }
 
 const deletionsIn = (passage: ManifestPassage) =>
@@ -223,7 +224,6 @@ function restartSteps(passage: ManifestPassage): StepDrafts {
         readBack(check),
       ],
       code: garbage.length > 0 ? 'obsolete' : 'summary',
-      motionMs: 0,
       focus: garbage.length > 0 ? partsOf(garbage) : 'memory',
     },
   ];

@@ -7,6 +7,7 @@ import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts'
 import { capitalize, listText, plural } from '../../../kit/ui/format.ts';
 import { visible, word } from '../../../kit/worlds/lsm/words.ts';
 import { CLIENT_EVENTS } from '../../../kit/worlds/store/client-events.ts';
+import { paced } from '../../../kit/worlds/store/paced.ts';
 import { replayStep } from '../../../kit/worlds/store/replay.ts';
 import type { Row } from '../../../kit/worlds/store/tables.ts';
 import type { ClientEvent } from '../../../kit/worlds/store/world.ts';
@@ -35,15 +36,14 @@ export const events: Descriptions<ClientEvent | OwnEvent> = {
 
 /** A get has a step for each of its first misses. */
 const MISSES_MAX = 4;
-const WRITE_MS = 1500;
 
 /** Returns the members of a step whose motion the drawing follows. */
 const moving = (name: Phase, motionMs: number) => ({ name, motionMs, isContinuous: true });
 
 export function narrate(passage: MemtablePassage): StepDrafts {
-  const steps = stepsOf(passage).filter((step) => !!step);
+  const steps = paced(stepsOf(passage));
   if (steps.length > 0) return steps;
-  const last = passage.stepAt(passage.entries.at(-1), 'memory');
+  const [last] = paced([passage.stepAt(passage.entries.at(-1), 'memory')]);
   if (!last) return [{ caption: 'Nothing changes.', code: 'nothing' }];
   if (passage.action.do !== 'work' || passage.find('store.flush.end')) return [last];
   // A slice continues after its last event, so no event selects the call.
@@ -285,7 +285,7 @@ function writeSteps(passage: MemtablePassage): StepDrafts {
   if (!row) return [];
   const { key, value, end, sequence } = row;
   const legs = [passage.find('wal.append'), passage.all('wal.sync').at(-1), at];
-  const write = { legs, motionMs: WRITE_MS, focus: ['log', `entry-${sequence}`] };
+  const write = { legs, focus: ['log', `entry-${sequence}`] };
   const older = after.memtable.rows.filter((one) => one.key === key && !one.end)[1];
   const kept = older?.value === null ? ' The tombstone stays, hidden by the newer entry.' : '';
   if (value !== null)
@@ -293,6 +293,7 @@ function writeSteps(passage: MemtablePassage): StepDrafts {
       {
         ...write,
         name: 'Put',
+        phrase: 'The put is logged, and then inserted',
         caption: sentence`${entryText(row)} is synced to the log, and then goes into the memtable.${kept}`,
         code: at,
       },

@@ -5,6 +5,7 @@ import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, listText, plural } from '../../../kit/ui/format.ts';
 import type { Page } from '../../../kit/worlds/sqlite/page.ts';
+import { paced } from '../../../kit/worlds/store/paced.ts';
 import {
   type Action,
   AMOUNT,
@@ -110,23 +111,23 @@ function logWriteText(call: CallEvent, name: 'log' | 'journal'): string {
 }
 
 function commitText({ mode, files: { log } }: BankState): string {
-  if (mode === 'OFF') return 'SQLite syncs the file, and acknowledges the transfer.';
+  if (mode === 'OFF')
+    return 'SQLite acknowledges the transfer, because both new balances are on the disk.';
   if (mode === 'DELETE')
     return log.status === 'absent'
-      ? 'SQLite deletes the journal and syncs the directory. The transfer is now committed, and is acknowledged.'
+      ? 'The transfer is now committed, because the journal that could undo it is durably deleted. SQLite acknowledges it.'
       : 'SQLite deletes the journal and acknowledges the transfer, although the deletion is not synced.';
   const next =
     log.slots.length === log.validCount && log.validCount > 2
       ? `The log has grown to ${log.validCount} frames.`
       : 'The database file still has the old balances.';
   return log.status === 'synced'
-    ? `SQLite syncs the log, and acknowledges the transfer. ${next}`
+    ? `SQLite acknowledges the transfer, because the log on disk has its commit. ${next}`
     : `SQLite acknowledges the transfer without syncing its frames. ${next}`;
 }
 
 function checkpointText({ synchronous }: BankState): string {
-  const end =
-    synchronous === 'OFF' ? 'ends without syncing either file' : 'syncs the database file';
+  const end = synchronous === 'OFF' ? 'ends without syncing either file' : 'is complete';
   return `The checkpoint ${end}. The next transfer can reuse the log from its beginning.`;
 }
 
@@ -167,16 +168,19 @@ function auditText({ audit, response }: BankState): string {
   }[outcome];
 }
 
-/** Returns the phrase of a step whose sentence is true only after the pages that it copies first. */
-function phraseOf(event: BankEvent): string | undefined {
-  if (event.type === 'bank.audit') return 'SQLite completes the recovery';
-  if (event.type === 'bank.end') return 'SQLite writes the remaining pages';
-  if (!isSync(event) || event.file !== 'database') return undefined;
-  return 'SQLite writes and syncs the database file';
-}
-
-function isSync(event: BankEvent): event is BankEvent & { type: 'bank.call'; op: 'sync' } {
-  return event.type === 'bank.call' && event.op === 'sync';
+/** Describes the pages that travel in a step, from the last event that copies any. */
+function phraseOf(event: BankEvent, { mode, phase }: BankState): string {
+  if (event.type !== 'bank.call') return 'SQLite reopens the database, and reads it';
+  const page = nameOf(slotOf(event)?.page);
+  if (event.file === 'log' && mode === 'DELETE')
+    return event.op === 'write'
+      ? 'Old pages are copied to the journal'
+      : 'The journal is completed and synced first';
+  if (event.op !== 'write')
+    return `A sync stores the ${event.file === 'log' ? 'log’s frames' : 'database file’s pages'}`;
+  if (event.file === 'log') return `The log receives ${page}`;
+  if (phase === 'recovery') return `The journal restores ${page}`;
+  return phase === 'checkpoint' ? `The checkpoint copies ${page}` : `SQLite overwrites ${page}`;
 }
 
 export function narrate(press: Passage<Action, BankState, BankEvent>): StepDrafts {
@@ -186,7 +190,7 @@ export function narrate(press: Passage<Action, BankState, BankEvent>): StepDraft
       copiesBetween(press.stateBefore(at), press.stateAfter(at)).length > 0,
   );
   let [reached, playedTo] = [press.first, press.first];
-  return press.entries.map((at) => {
+  const steps = press.entries.map((at) => {
     const { event } = at;
     const isLast = at === press.entries.at(-1);
     const isFragment =
@@ -198,9 +202,10 @@ export function narrate(press: Passage<Action, BankState, BankEvent>): StepDraft
     const own = copies.filter(({ index }) => start <= index && index <= at.index);
     reached = at.index + 1;
     if (!isDetail) playedTo = reached;
+    const copy = own.at(-1);
     return {
       caption: press.describe(at),
-      phrase: own.some((copy) => copy !== at && !isSync(copy.event)) ? phraseOf(event) : undefined,
+      phrase: copy && phraseOf(copy.event, press.stateAfter(copy)),
       at,
       // The sentence of a write describes the files after it, so its pages travel together.
       legs: event.type === 'bank.call' && own.includes(at) ? [at] : own,
@@ -208,6 +213,7 @@ export function narrate(press: Passage<Action, BankState, BankEvent>): StepDraft
       isDetail,
     };
   });
+  return paced(steps);
 }
 
 function isDecisive(event: BankEvent, { mode, phase, dirty }: BankState): boolean {
@@ -218,7 +224,7 @@ function isDecisive(event: BankEvent, { mode, phase, dirty }: BankState): boolea
   if (phase === 'recovery') return isLeaf;
   if (mode === 'DELETE')
     return syncsWithLog || (isLeaf && event.file === 'database' && dirty.length > 0);
-  return isLeaf || (phase === 'checkpoint' && syncsWithLog && event.file === 'log');
+  return isLeaf || syncsWithLog || (mode === 'OFF' && event.op === 'sync');
 }
 
 function focusOf(event: BankEvent, { dirty, mode }: BankState): string | string[] {

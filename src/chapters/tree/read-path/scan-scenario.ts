@@ -45,7 +45,7 @@ export const mergeScan = defineScenario<MergeWorld, MergeAction, MergeState, Mer
   atOnce: (action) => action.do === 'scan' || action.do === 'seek', // neither continues a merge
   prompt:
     'Each run’s cursor outlines an entry, and the filled one comes first. Press “Scan” to merge the runs.',
-  narrate,
+  narrate: (passage) => narrate(passage).map((step) => step && { motionMs: 0, ...step }),
   events: {
     'race.begin': ({ snapshot }) =>
       `The merge starts as of #${snapshot}. Entries with higher sequence numbers are invisible.`,
@@ -84,20 +84,22 @@ function narrate(passage: Passage<MergeAction, MergeState, MergeEvent>): StepDra
     return [{ focus: 'current', caption }];
   }
   const keys = plural(Object.keys(after.shown).length, 'key');
+  const extreme = action.backward ? 'largest' : 'smallest';
   return [
     { at: first, focus: 'cursor', caption: 'The scan starts with one cursor in each sorted run.' },
     {
       at: end,
       motionMs: SCAN_MS,
+      phrase: `The cursor with the ${extreme} key advances`,
       focus: 'current',
-      caption: `It repeatedly takes the entry with the ${action.backward ? 'largest' : 'smallest'} key among the cursors, and moves only that cursor.`,
+      caption: `It repeatedly takes the entry with the ${extreme} key among the cursors, and moves only that cursor.`,
     },
     {
       focus: 'result',
       caption:
         after.snapshot < NEWEST
           ? `As of #${after.snapshot}, the scan ignored the newer, dotted entries and returned ${keys}.`
-          : `The scan visited ${after.passed.length} entries and returned ${keys}. It skipped the entries that are struck out.`,
+          : `Always taking the ${extreme} key, the scan visited ${after.passed.length} entries and returned ${keys}. It skipped the entries that are struck out.`,
     },
   ];
 }

@@ -4,6 +4,7 @@ import { utf8 } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption, CaptionSource } from '../../../kit/play/caption.ts';
 import { fullCaption } from '../../../kit/play/full.ts';
+import { GLANCE_MS } from '../../../kit/play/pace.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import {
   endOfDraft,
@@ -31,6 +32,8 @@ const WALK_MS = 4500;
 const BEAT_MS = 650;
 const BEATS_MAX = 8;
 const NO_SKIPS = 'A plain list cannot skip keys';
+/** The finished tower settles into the list under the last sentence. */
+const SETTLING = { isContinuous: true, motionMs: GLANCE_MS };
 /** The name of the step in which the coins are flipped. */
 export const COINS = 'Coins';
 
@@ -163,7 +166,7 @@ function inserted(passage: ListPassage): StepDrafts {
       caption: `A plain linked list has no shortcuts, so it compares every key on the way. It needs ${plural(plain, 'comparison')}, and the skip list needs ${comparisons(passage.after)}.`,
     },
     {
-      ...moving(flips.length + 1),
+      ...moving(Math.max(flips.length + 1, 3.5)), // fills the time of its phrase
       at: passage.find('search.end'),
       focus: 'flips',
       code: { name: 'coins', at: links[0] },
@@ -185,7 +188,7 @@ function inserted(passage: ListPassage): StepDrafts {
       phrase: sentence`One link per level swings to ${name}`,
       caption: sentence`On each of its levels, from the bottom up, ${name} points to its successor before the old link changes, so the list is never broken.`,
     },
-    { ...passage.stepAt('list.grown', 'cost', 'Result')!, ...moving(1) },
+    { ...passage.stepAt('list.grown', 'cost', 'Result')!, ...SETTLING },
   ];
 }
 

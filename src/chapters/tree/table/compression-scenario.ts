@@ -88,7 +88,11 @@ function narrate(passage: Passage<TablesAction, TablesState, TablesEvent>): Step
   const { action, after, end } = passage;
   if (action.do === 'get')
     return [
-      { focus: after.read.length > 0 ? 'read' : 'disk', caption: getText(after, action.key) },
+      {
+        focus: after.read.length > 0 ? 'read' : 'disk',
+        caption: getText(after, action.key),
+        motionMs: 0,
+      },
     ];
   const [plain, compressed] = after.tables;
   const count = compressed.blocks.length;
@@ -97,6 +101,7 @@ function narrate(passage: Passage<TablesAction, TablesState, TablesEvent>): Step
     return [
       {
         focus: 'Uncompressed',
+        phrase: 'The table is written block by block',
         caption: `The uncompressed blocks take ${grouped(plainBytes)} bytes.`,
       },
     ];
@@ -104,6 +109,10 @@ function narrate(passage: Passage<TablesAction, TablesState, TablesEvent>): Step
   return [
     {
       at: end,
+      phrase:
+        action.do === 'write'
+          ? 'Both tables are written block by block'
+          : 'Each block is compressed separately',
       focus: 'Compressed',
       caption:
         'The engine compresses each block separately, so that a get can decompress just one.',

@@ -5,6 +5,7 @@ import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { grouped, sizeText } from '../../../kit/ui/format.ts';
+import { paced } from '../../../kit/worlds/store/paced.ts';
 import { sizeOf, type TableState } from './projection.ts';
 import type { Order } from './search.ts';
 import type { LookupEvent, TableAction, TableFigureEvent } from './world.ts';
@@ -21,7 +22,7 @@ export function narrate(passage: Passage<TableAction, TableState, TableFigureEve
   if (passage.entries.length === 0)
     return [{ caption: `The table is ${after.isOpen ? 'already' : 'not'} open.`, code: 'nothing' }];
   if (action.do === 'open')
-    return [
+    return paced([
       {
         at: passage.all('file.read')[1],
         focus: 'stored:footer',
@@ -37,7 +38,7 @@ export function narrate(passage: Passage<TableAction, TableState, TableFigureEve
         caption:
           'The store then reads the filter and the index, which stay in memory while the table is open.',
       },
-    ];
+    ]);
   const key = code(after.key ?? '');
   const read = passage.find('table.block.read');
   const filter = {

@@ -36,6 +36,7 @@ export function narrate(passage: Passage<unknown, RunState, RunEvent>): StepDraf
     );
   const stepAt = (at: Entry): StepDraft => ({
     at,
+    motionMs: 0, // nothing travels, and the program's other events are not part of the summary
     caption: sentenceOf(at.event, passage.stateAfter(at)) ?? passage.describe(at),
     focus: at.event.line === undefined ? 'files' : 'source',
   });

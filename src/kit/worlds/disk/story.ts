@@ -115,7 +115,9 @@ function ordersStep(passage: DiskPassage): StepDraft | undefined {
   const caption = `This time, ${listText(clauses)}.${definition}`;
   const motion = { phrase: 'Some unsynced bytes had reached the disk', legs: [at], motionMs: 3000 };
   const step = { name: 'Restart', at: passage.end, code: at, focus: 'disk', caption };
-  return unsynced.every((append) => fateOf(append) === 'lost') ? step : { ...step, ...motion };
+  return unsynced.every((append) => fateOf(append) === 'lost')
+    ? { ...step, motionMs: 0 }
+    : { ...step, ...motion };
 }
 
 /** Describes the first sector that was lost although the file continues past it. */

@@ -64,6 +64,7 @@ export function flushSteps(passage: LsmPassage): StepDrafts {
     freezeStep(passage),
     {
       name: 'Write',
+      phrase: `The entries are copied to table ${table.number}`,
       caption: sentence`The flush copies ${copied} to a new file, table ${table.number}, in key order. The file is still ${VOLATILE}.`,
       from: written,
       at: written,
@@ -73,6 +74,7 @@ export function flushSteps(passage: LsmPassage): StepDrafts {
     },
     synced && {
       name: 'Sync',
+      phrase: `A sync copies table ${table.number} to disk`,
       caption: sentence`A sync makes table ${table.number} ${DURABLE}. It isn’t in the manifest, the list of tables, so recovery would still use the log.`,
       at: synced,
       legs: [synced],
@@ -89,7 +91,7 @@ export function flushSteps(passage: LsmPassage): StepDrafts {
     },
     deleted && {
       name: 'Clean up',
-      caption: `The store drops the frozen memtable and deletes the old log. Reads now use table ${table.number}, which never changes.`,
+      caption: `The store drops the frozen memtable and deletes the old log, because table ${table.number} is durable. Reads now use the table, which never changes.`,
       from: deleted,
       code: 'memtableDropped',
       focus,
@@ -110,8 +112,10 @@ export function flushSummary(passage: LsmPassage): StepDraft | undefined {
     ? `Memtable ${memtable} holds only deleted keys that no table has, so its flush writes no table.`
     : `${subject} flushes memtable ${memtable} to table ${table}, with the newest entry of each key.`;
   const code = isEmpty ? { name: 'tombstoneDropped', at: end } : (end ?? from);
-  const [legs, focus] = [tableLegs(passage.slice(from.index)), tablePart(table)];
-  return { name: 'Flush', caption, from, at: passage.end, legs, code, focus };
+  const phrase = `Memtable ${memtable} is flushed to table ${table}`;
+  const legs = isEmpty ? [] : tableLegs(passage.slice(from.index));
+  const focus = tablePart(table);
+  return { name: 'Flush', phrase, caption, from, at: passage.end, legs, code, focus };
 }
 
 /** Divides a compaction's inputs into those that it picked and those already in its output level. */
@@ -143,9 +147,10 @@ export function compactionSummary(passage: LsmPassage): StepDraft {
   const begun = passage.find('compaction.begin')!;
   const outputs = passage.find('compaction.end')?.event.outputs ?? [];
   const focus = [...begun.event.inputs, ...outputs].map(tablePart);
-  const code = passage.find('compaction.move') ?? begun;
+  const moved = passage.find('compaction.move');
+  const phrase = `A compaction ${moved ? 'moves a table to' : 'merges tables into'} level ${begun.event.outputLevel}`;
   const [caption, legs] = [compactionText(passage), tableLegs(passage)];
-  return { name: 'Compact', caption, at: passage.end, legs, focus, code };
+  return { name: 'Compact', phrase, caption, at: passage.end, legs, focus, code: moved ?? begun };
 }
 
 /** Explains the inputs that the policy chose (engine/lsm/compaction/leveled.ts). */
@@ -201,9 +206,10 @@ export function compactionSteps(passage: LsmPassage): StepDrafts {
       : 'It leaves out old versions, and tombstones with nothing left to hide.';
   const deleted = passage.all('file.delete').findLast(isTable);
   return [
-    { ...summary, name: 'Pick', at: passage.first + 1 },
+    { ...summary, name: 'Pick', at: passage.first + 1, legs: [] },
     written[0] && {
       name: 'Merge',
+      phrase: 'The merge copies the entries still needed',
       caption: `The merge writes ${tablesText(outputs)} in key order. ${omitted}`,
       from: written[0],
       at: (edit && passage.all('file.durable').findLast(isTable)) ?? written.at(-1),
@@ -213,14 +219,12 @@ export function compactionSteps(passage: LsmPassage): StepDrafts {
     },
     edit && {
       ...passage.stepAt(edit, ['manifest', ...focus], 'Manifest')!,
-      motionMs: 600,
       code: 'compaction.end',
     },
     passage.find('compaction.end') && {
       name: 'Clean up',
       caption: compactionResult(passage),
       code: deleted && { name: 'oldTablesDeleted', at: deleted },
-      motionMs: 600,
       focus: focus.length > 0 ? focus : 'disk',
     },
   ];

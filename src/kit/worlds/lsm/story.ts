@@ -9,6 +9,7 @@ import { EVENTS_MAX } from '../../play/history.ts';
 import { sentence } from '../../play/sentence.ts';
 import { STEPS_MAX, type StepDraft, type StepDrafts } from '../../play/steps.ts';
 import { capitalize, grouped, plural } from '../../ui/format.ts';
+import { paced } from '../store/paced.ts';
 import {
   choiceDetail,
   compactionSteps,
@@ -38,16 +39,19 @@ import { MANY_WRITES, SCAN_KEYS_MAX } from './world.ts';
 
 const AT_LIMIT = `This run has reached its limit of ${grouped(EVENTS_MAX)} events. You can still examine it and rewind it, or start over.`;
 
+/** The time in which several entries travel, one after another. */
+const SERIES_MS = 2400;
+
 const say = (caption: CaptionSource, code: string, focus = 'client'): StepDrafts => [
   { name: 'Result', caption, code, focus },
 ];
 
 export function narrateLsm(passage: LsmPassage): StepDrafts {
   if (passage.end >= EVENTS_MAX) return [{ caption: AT_LIMIT, code: 'summary', motionMs: 0 }];
-  const steps = stepsOf(passage).filter(Boolean);
+  const steps = paced(stepsOf(passage));
   if (steps.length > 0) return steps;
   const last = passage.stepAt(passage.entries.at(-1));
-  return [last && { ...last, code: 'interrupted' }];
+  return [last && { ...last, code: 'interrupted', motionMs: 0 }];
 }
 
 function stepsOf(passage: LsmPassage): StepDrafts {
@@ -130,9 +134,14 @@ function summaries(passage: LsmPassage, stepsMax: number): StepDraft[] {
   if (steps.length <= stepsMax) return steps;
   const caption = `The levels are over their limits, so ${steps.length - stepsMax + 1} compactions move tables down, one after another.`;
   const code = steps[stepsMax - 1]?.code;
+  const motion = {
+    phrase: 'Compactions move tables down',
+    legs: tableLegs(passage),
+    motionMs: SERIES_MS,
+  };
   return [
     ...steps.slice(0, stepsMax - 1),
-    { name: 'Compact', caption, code, at: passage.end, legs: tableLegs(passage), focus: 'disk' },
+    { ...motion, name: 'Compact', caption, code, at: passage.end, focus: 'disk' },
   ];
 }
 
@@ -150,6 +159,7 @@ function write(passage: LsmPassage): StepDrafts {
   const subject = sentence`${entry.value === null ? 'a tombstone for ' : ''}${word(entry.key)}`;
   const append: StepDraft = {
     name: 'Append',
+    phrase: 'The write is appended to the log',
     caption: sentence`The store appends ${subject} to the log, as a record of ${size} bytes. The record is ${VOLATILE} until a sync.`,
     from: passage.find('client.write'),
     at: appended,
@@ -160,6 +170,7 @@ function write(passage: LsmPassage): StepDrafts {
   const sync = isSyncing &&
     synced && {
       name: 'Sync',
+      phrase: 'A sync copies the record to disk',
       caption: sentence`The store syncs the log to make the record ${DURABLE}, so that it survives a power cut.`,
       from: synced,
       at: synced,
@@ -173,7 +184,8 @@ function write(passage: LsmPassage): StepDrafts {
   if (!isSyncing) {
     // One quick step, so that a reader's power cut comes after the acknowledgment.
     const caption = sentence`The store appends, inserts and acknowledges ${word(entry.key)} without a sync. The record is ${VOLATILE}: a power cut would lose it.`;
-    const all = { at: acknowledged, legs: [acknowledged], code: acknowledged };
+    const phrase = 'The write goes only to memory';
+    const all = { phrase, at: acknowledged, legs: [acknowledged], code: acknowledged };
     return [freeze, { ...append, ...all, caption, focus: [record, 'client'] }, ...background];
   }
   const result = {
@@ -185,7 +197,12 @@ function write(passage: LsmPassage): StepDrafts {
   const caption = sentence`The store appends ${subject} to the log, syncs the log, and inserts the entry into the memtable.`;
   const legs = [appended, synced, inserted];
   const logged = { name: 'Write', caption, at: inserted, legs, code: 'logged', focus: record };
-  return [freeze, logged, result, ...background];
+  return [
+    freeze,
+    { ...logged, phrase: 'The write is logged, synced and inserted' },
+    result,
+    ...background,
+  ];
 }
 
 function insertStep(
@@ -197,7 +214,8 @@ function insertStep(
   const order = isCapital ? 'where capitals sort first' : 'in key order';
   const caption = sentence`The store inserts ${subject} into the skip list, ${order}. Its tower of links gets a random height, here ${at.event.height}.`;
   const focus = partOf(memtable, write);
-  return { name: 'Insert', caption, from: at, at, legs: [at], code: 'tower', focus };
+  const phrase = 'The memtable inserts it in key order';
+  return { name: 'Insert', phrase, caption, from: at, at, legs: [at], code: 'tower', focus };
 }
 
 function acknowledgment(state: LsmState): StepDraft {
@@ -207,7 +225,7 @@ function acknowledgment(state: LsmState): StepDraft {
   const old = older.findLast(({ entry }) => entry.value !== null);
   if (!old)
     return {
-      caption: `${start}. Select an entry to see its versions and bytes.`,
+      caption: sentence`${start}, because its record is ${DURABLE} in the log. Select an entry to see its versions and bytes.`,
       recap: sentence`${start} of ${word(key)}, which is now ${DURABLE} in the log, and in the memtable.`,
       focus: 'client',
     };
@@ -269,6 +287,7 @@ function get(passage: LsmPassage, key: string): StepDrafts {
     ...levels.slice(2 - STEPS_MAX),
     value !== undefined && {
       name: 'Result',
+      phrase: 'The value returns to the client',
       caption:
         value === null
           ? sentence`The get reports that ${word(key)} does not exist. ${cost}`
@@ -295,10 +314,12 @@ function scan(passage: LsmPassage, from: string): StepDrafts {
   return [
     {
       name: 'Merge',
+      phrase: 'The scan merges entries in key order',
       caption: sentence`A scan merges the memtable and ${plural(places.length - 1, 'table')} in key order, starting at ${word(from)}.`,
       from: passage.find('client.scan'),
       at: end,
       legs: passage.all('client.scan'),
+      motionMs: SERIES_MS,
       code: 'scanStart',
       focus: read,
     },
@@ -326,6 +347,7 @@ function many(passage: LsmPassage): StepDrafts {
   return [
     {
       name: 'Write',
+      phrase: 'The client sends random writes',
       caption: `The client sends ${MANY_WRITES} random writes.`,
       at: frozen?.index ?? writes.end,
       legs,
@@ -335,20 +357,23 @@ function many(passage: LsmPassage): StepDrafts {
     ...flushDetails(writes),
     frozen && {
       name: 'Flush',
+      phrase: 'Each full memtable becomes a table',
       caption:
         'Whenever the memtable is full, the store flushes it to a new table in level 0. A narrow stripe is one entry.',
       at: writes.end,
       legs,
+      motionMs: 4000,
       code: { name: 'memtableFull', at: frozen },
       focus: 'client',
     },
     ...cycles,
     compactions.some((cycle) => cycle.find('client.write')) && {
       name: 'Repeat',
+      phrase: 'Writes, flushes and compactions take turns',
       caption: 'The cycle repeats: writes fill the memtable, and compactions move tables down.',
       at: passage.end,
       legs,
-      motionMs: 7000,
+      motionMs: 6000,
       code: passage.all('compaction.begin').at(-1),
       focus: 'client',
     },
@@ -380,7 +405,6 @@ function recovery(passage: LsmPassage): StepDrafts {
       caption: sentence`Without power, the memory is erased, and any bytes that were not synced are ${LOST}.`,
       at: passage.find('power.restored')?.index ?? passage.end,
       code: 'power.cut',
-      motionMs: 0,
       focus: 'memory',
     },
     loaded && {
@@ -392,10 +416,12 @@ function recovery(passage: LsmPassage): StepDrafts {
     },
     replayed[0] && {
       name: 'Replay',
+      phrase: 'Recovery replays the log into memory',
       caption: sentence`Recovery rebuilds the memtable by replaying the log, in which ${writesText(memtable.entries)} survived.`,
       from: replayed[0],
       at: replayed.at(-1),
       legs: replayed,
+      motionMs: SERIES_MS,
       code: 'replayed',
       focus: partOf(memtable),
     },

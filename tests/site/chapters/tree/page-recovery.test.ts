@@ -95,7 +95,7 @@ test('the log grows with every transfer, and the latest frames are drawn', () =>
   const { state } = resultOfRun(wal, transfers);
   expect(wal.buttons(state)[0]!.unavailable).toBeUndefined();
   expect(eventCaptions(wal, transfers).at(-1)).toMatchInlineSnapshot(
-    `"SQLite syncs the log, and acknowledges the transfer. The log has grown to 10 frames."`,
+    `"SQLite acknowledges the transfer, because the log on disk has its commit. The log has grown to 10 frames."`,
   );
   expect(shownRange(state.files.log.slots)).toEqual([6, 10]);
   const reused = resultOfRun(wal, [...transfers, CHECKPOINT, TRANSFER]).state;

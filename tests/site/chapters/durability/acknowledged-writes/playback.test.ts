@@ -36,8 +36,8 @@ test('the power cut is instant, and the recovery takes six seconds', () => {
   expect(Math.round(ms / 1000)).toBe(6);
   expect(captions).toEqual([
     'Recovery copies the log into memory',
-    'Order 4: missing, but never acknowledged',
-    'Order 3: acknowledged, but missing',
+    'The client looks for order 4',
+    'The client looks for order 3',
     expect.stringContaining('Order 3 was acknowledged and then lost'),
   ]);
 });
