@@ -17,7 +17,7 @@ import {
 import { savedRun, saveRun } from '../../../src/kit/page/saved-run.ts';
 import { rootBranch } from '../../../src/kit/play/branches.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
-import { checkSteps } from '../../../src/kit/play/check-scenario.ts';
+import { checkSteps, missingPhrases } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { Player } from '../../../src/kit/play/player.svelte.ts';
 import { filesAt } from '../../../src/kit/worlds/lsm/files.ts';
@@ -37,6 +37,7 @@ import { expectedAfter } from '../../../src/kit/worlds/store/expected.ts';
 import { readRows } from '../../../src/kit/worlds/store/tables.ts';
 import { suggest } from '../../../src/labs/storage/suggestion.ts';
 import { sentencesAfter } from '../chapters/sentences.ts';
+import { useFrames, watch } from '../kit/play/played.ts';
 
 const put = (key: string, value = 'v') => ({ do: 'put', key, value }) as const;
 const remove = (key: string) => ({ do: 'delete', key }) as const;
@@ -252,7 +253,7 @@ describe('the narration', () => {
         "The store appends Ada to the log, as a record of 35 bytes. The record is volatile until a sync.",
         "The store syncs the log to make the record durable, so that it survives a power cut.",
         "The store inserts Ada into the skip list, in key order. Its tower of links gets a random height, here 3.",
-        "The store acknowledges the put. Select an entry to see its versions and bytes.",
+        "The store acknowledges the put, because its record is durable in the log. Select an entry to see its versions and bytes.",
       ]
     `);
     expect(sentences(NO_SYNC, put('Ada'))).toMatchInlineSnapshot(`
@@ -297,6 +298,47 @@ describe('the narration', () => {
       ]
     `);
   });
+});
+
+describe('playback', () => {
+  useFrames();
+
+  test('the first put takes six seconds, and replies only after its three trips', () => {
+    const player = new Player(storageLab);
+    player.act(put('Ada'));
+    const trips = watch(player, 5900);
+    expect(trips.captions).toEqual([
+      'The write is appended to the log',
+      'A sync copies the record to disk',
+      'The memtable inserts it in key order',
+    ]);
+    expect(player.state.write?.isAcknowledged).toBe(false);
+    expect(watch(player).ms).toBeLessThan(500);
+    expect(player.state.write?.isAcknowledged).toBe(true);
+  });
+
+  test.for([FLUSH, COMPACT, MANY])('%j takes at most 15 seconds', (action) => {
+    const player = new Player(storageLab);
+    player.act(action);
+    expect(watch(player).ms).toBeLessThanOrEqual(15_000);
+  });
+
+  test.for([put('Ada'), FLUSH, COMPACT])(
+    'wherever a power cut ends %j, exactly the steps with legs have phrases',
+    { tags: 'extended' },
+    (action) => {
+      const player = new Player(storageLab);
+      const { script } = storageLab;
+      player.act(action);
+      const { first, end } = player.run.spans.at(-1)!;
+      for (let after = 1; after <= end - first; after++) {
+        player.actInstead([...script, action, ...crash(after)]);
+        expect(missingPhrases(storageLab, player.run), `after ${after}`).toEqual([]);
+        for (const { phrase, legs } of player.stepsOf(script.length))
+          expect(phrase !== undefined, `after ${after}`).toBe(legs !== undefined);
+      }
+    },
+  );
 });
 
 test('the suggested presses follow the reader’s key until a crash loses it', () => {

@@ -4,7 +4,6 @@ import { scaleLinear } from 'd3';
 import Medium from '../../../kit/draw/Medium.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { plural } from '../../../kit/ui/format.ts';
-import { isAboutToMove } from '../../../kit/worlds/store/paced.ts';
 import OrderRow from './OrderRow.svelte';
 import Plug from './Plug.svelte';
 import { clientWrites, unsyncedIn } from './projection.ts';
@@ -35,8 +34,7 @@ const note = $derived.by(() => {
 /** The steps of a restart share one state, so an order's verdict waits for the step about it. */
 const unexplained = $derived.by(() => {
   const step = between?.step ?? player.step;
-  const isAhead = isAboutToMove(player);
-  const later = step ? player.stepsOf(step.action).slice(step.index + Number(!isAhead)) : [];
+  const later = step ? player.stepsOf(step.action).slice(step.index + 1) : [];
   return later.flatMap(({ focus }) => focus);
 });
 

@@ -33,9 +33,7 @@ export function sceneOf(
   player: RunPlayer<MemtableWorld, MemtableAction, MemtableState, MemtableFigureEvent>,
 ): Scene {
   const motion = player.between;
-  const { step = player.step, after = player.state } = motion ?? {};
-  // A step becomes current one frame before its motion begins.
-  const progress = motion?.progress ?? Number(player.cursor >= (step?.end ?? 0));
+  const { step = player.step, after = player.state, progress = 1 } = motion ?? {};
   if (motion?.step.legs) {
     const { state, cursor } = player;
     const rising = risingAt(player);

@@ -13,6 +13,7 @@ import {
   type ReadEvent,
   ReadWorld,
 } from '../../../kit/worlds/reads/world.ts';
+import { paced } from '../../../kit/worlds/store/paced.ts';
 import { layoutLevels } from './layout.ts';
 
 /** Keys that the page refers to. */
@@ -79,7 +80,9 @@ function narrate(passage: ReadPassage): StepDrafts {
   if (action.do === 'delete')
     return [{ name: 'Tombstone', focus: 'tombstone', code: 'memtable.insert', caption }];
   if (action.do !== 'scan')
-    return [{ name: 'Result', focus: 'disk', caption, code: after.reading ? 'summary' : 'setup' }];
+    return paced([
+      { name: 'Result', focus: 'disk', caption, code: after.reading ? 'summary' : 'setup' },
+    ]);
   return [
     {
       ...motionOf(passage.entries, BLOCK_MS / 2),

@@ -1,14 +1,12 @@
 <script lang="ts">
 // The skip list with the current search or insert, above its cost and that of a plain list. While
 // playback rests, the reader can point at a key or a gap to see its search instead.
-
 import { minIndex } from 'd3';
 import type { ComponentProps } from 'svelte';
 import CostBars from '../../../kit/draw/CostBars.svelte';
 import { SCROLLER } from '../../../kit/draw/follow-action.ts';
 import { type Caption, captionOf } from '../../../kit/play/caption.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { isAboutToMove } from '../../../kit/worlds/store/paced.ts';
 import CoinFlips from './CoinFlips.svelte';
 import Lists from './Lists.svelte';
 import { layoutOf } from './layout.ts';
@@ -31,8 +29,7 @@ let pointed = $derived<{ place: number; isByKey: boolean; covered: Caption } | u
 const levels = $derived(
   player.state.target && !player.state.fresh && !foot ? levelsOf(player.state) : LEVELS,
 );
-const step = $derived(isAboutToMove(player) ? player.previousStep : player.step);
-const played = $derived(sceneOf(player.state, levels, step, player.between));
+const played = $derived(sceneOf(player.state, levels, player.step, player.between));
 const now = $derived(pointed ? searchAt(player.state, pointed.place) : player.state);
 const { drawing, keys, count, plain } = $derived(pointed ? sceneOf(now, levels) : played);
 const path = $derived(now.steps.map(({ to }) => (to === END ? 'the end' : to)).join(', '));

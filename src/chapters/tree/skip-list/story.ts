@@ -166,7 +166,7 @@ function inserted(passage: ListPassage): StepDrafts {
       caption: `A plain linked list has no shortcuts, so it compares every key on the way. It needs ${plural(plain, 'comparison')}, and the skip list needs ${comparisons(passage.after)}.`,
     },
     {
-      ...moving(Math.max(flips.length + 1, 3.5)), // fills the time of its phrase
+      ...moving(flips.length + 1),
       at: passage.find('search.end'),
       focus: 'flips',
       code: { name: 'coins', at: links[0] },

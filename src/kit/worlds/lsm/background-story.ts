@@ -13,6 +13,8 @@ import type { LsmAction, LsmEvent } from './world.ts';
 
 export type LsmPassage = Passage<LsmAction, LsmState, LsmEvent>;
 
+const EDIT_MS = 2700;
+
 const tablePart = (number: number): string => partOf({ kind: 'table', number });
 const isTable = ({ event }: Recorded<{ file: string }>): boolean => event.file.endsWith('.sst');
 
@@ -23,6 +25,14 @@ export function tableLegs({ entries }: LsmPassage): Recorded<LsmEvent>[] {
       ? event.file.endsWith('.sst')
       : event.type === 'memtable.freeze' || event.type === 'manifest.edit',
   );
+}
+
+/** Returns the events at which a manifest edit is written, becomes durable and takes effect. */
+function editLegs(passage: LsmPassage, edit: Recorded<LsmEvent>): NonNullable<StepDraft['legs']> {
+  const earlier = passage.slice(passage.first, edit.index);
+  const lastOf = (type: 'file.append' | 'file.durable') =>
+    earlier.all(type).findLast(({ event }) => event.file.endsWith('.man'));
+  return [lastOf('file.append'), lastOf('file.durable'), edit];
 }
 
 /** Divides a passage before each compaction. */
@@ -83,15 +93,17 @@ export function flushSteps(passage: LsmPassage): StepDrafts {
     },
     edit && {
       name: 'Manifest',
+      phrase: `A manifest edit adds table ${table.number}`,
       caption: `One atomic edit of the manifest adds table ${table.number} to the database, and makes the old log obsolete.`,
-      from: edit,
       at: edit,
+      legs: editLegs(passage, edit),
+      motionMs: EDIT_MS,
       code: 'store.flush.end',
       focus: ['manifest', focus],
     },
     deleted && {
       name: 'Clean up',
-      caption: `The store drops the frozen memtable and deletes the old log, because table ${table.number} is durable. Reads now use the table, which never changes.`,
+      caption: `The store drops the frozen memtable and deletes the old log, because the manifest now lists table ${table.number}, which never changes.`,
       from: deleted,
       code: 'memtableDropped',
       focus,
@@ -148,7 +160,7 @@ export function compactionSummary(passage: LsmPassage): StepDraft {
   const outputs = passage.find('compaction.end')?.event.outputs ?? [];
   const focus = [...begun.event.inputs, ...outputs].map(tablePart);
   const moved = passage.find('compaction.move');
-  const phrase = `A compaction ${moved ? 'moves a table to' : 'merges tables into'} level ${begun.event.outputLevel}`;
+  const phrase = `${moved ? 'A table moves down to' : 'A compaction merges tables into'} level ${begun.event.outputLevel}`;
   const [caption, legs] = [compactionText(passage), tableLegs(passage)];
   return { name: 'Compact', phrase, caption, at: passage.end, legs, focus, code: moved ?? begun };
 }
@@ -219,6 +231,9 @@ export function compactionSteps(passage: LsmPassage): StepDrafts {
     },
     edit && {
       ...passage.stepAt(edit, ['manifest', ...focus], 'Manifest')!,
+      phrase: 'One manifest edit switches the tables',
+      legs: editLegs(passage, edit),
+      motionMs: EDIT_MS,
       code: 'compaction.end',
     },
     passage.find('compaction.end') && {

@@ -1,6 +1,5 @@
 // The pace of a narration whose drawing moves only in legs and in continuous steps.
 
-import type { AnyPlayer } from '../../play/player.svelte.ts';
 import type { StepDraft, StepDrafts } from '../../play/steps.ts';
 
 /** The objects arrive shortly before the phrase ends, so that the reader sees them in place. */
@@ -18,12 +17,4 @@ export function paced(drafts: StepDrafts): StepDraft[] {
         ? { motionMs: TRAVEL_MS, ...draft }
         : { ...draft, phrase: undefined, motionMs: 0 },
     );
-}
-
-/**
- * Reports whether a continuous step is current but has not moved yet, which lasts one frame. The
- * step's motion must take at least as long as its phrase, because a pause after it looks the same.
- */
-export function isAboutToMove({ step, between, isMoving, isStill }: AnyPlayer): boolean {
-  return isMoving && !isStill && !between && step?.isContinuous === true;
 }

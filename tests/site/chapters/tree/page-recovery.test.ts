@@ -16,7 +16,7 @@ import { Random } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { type Fate, RecordingDisk } from '../../../../src/kit/worlds/sqlite/disk.ts';
 import { connectSqlite, machine } from '../../../support/sqlite-figures.ts';
-import { eventCaptions } from '../sentences.ts';
+import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 beforeAll(connectSqlite);
 
@@ -101,6 +101,17 @@ test('the log grows with every transfer, and the latest frames are drawn', () =>
   const reused = resultOfRun(wal, [...transfers, CHECKPOINT, TRANSFER]).state;
   expect(shownRange(reused.files.log.slots)).toEqual([0, 4]);
 });
+
+test.for(['overwrite', 'wal'] as const)(
+  '%s: only one sentence reports the commit’s sync',
+  (name) => {
+    const [synced, acknowledged] = sentencesAfter(SCENARIOS[name], (player) =>
+      player.actInstead([TRANSFER]),
+    ).slice(-2);
+    expect(synced).toMatch(/^SQLite syncs/);
+    expect(acknowledged).toMatch(/^SQLite acknowledges(?!.*sync)/);
+  },
+);
 
 test('a tear ruins either account’s page, and the caption says when a tear is harmless', () => {
   const tornAt = (after: number) => [TRANSFER, ...crash('torn', after)];

@@ -31,7 +31,7 @@ const put = (key: string) => ({ do: 'put', key, value: '1' });
 describe('a repeat', () => {
   test('takes two to five seconds with any key, and ends on its result', () => {
     const player = playerOf(storageLab);
-    expect(press(player, put('aardvark')).omitted).toEqual([]);
+    expect(press(player, put('aardvark')).captions).toHaveLength(4);
     player.reset();
     const { ms, captions } = press(player, put('zebra'));
     expect(ms).toBeGreaterThanOrEqual(2000);

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { captionText } from '../../../../src/kit/play/caption.ts';
+import { missingPhrases } from '../../../../src/kit/play/check-scenario.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import type { RecordedRun } from '../../../../src/kit/runner/recorded-run.ts';
 import { scenarioOf } from '../../../../src/kit/runner/run/scenario.ts';
@@ -13,7 +14,9 @@ async function playerOf(step: number, file: string) {
   const code = readFileSync(`src/workshop/${file}.ts`, 'utf8');
   const harness = harnessOf(step);
   const { cases } = await reportOf({ ...harness, cases: harness.cases.slice(0, 1) }, code);
-  return new Player(scenarioOf(cases.find(({ passed }) => !passed)?.run as RecordedRun));
+  const player = new Player(scenarioOf(cases.find(({ passed }) => !passed)?.run as RecordedRun));
+  expect(missingPhrases(player.scenario, player.run)).toEqual([]);
+  return player;
 }
 
 test('a store that never syncs: the figure opens at the power cut and ends with the lost data', async () => {
