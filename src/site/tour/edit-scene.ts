@@ -28,7 +28,7 @@ export function removeSync(write: Write): Scene {
         },
       ],
       restart: (passage) => [
-        outageStep(passage, 'The power cut erases the record, which never reached the disk.'),
+        outageStep(passage, 'The power cut erases the unsynced record.'),
         {
           name: 'Restart',
           caption: sentence`${writeText(write)} is ${LOST} again. Only a power cut reveals this bug, which is why databases are tested with simulated ones. The edit ends with this stop.`,

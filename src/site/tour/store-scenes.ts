@@ -28,8 +28,6 @@ interface StoreStop extends Partial<Pick<LsmScenario, 'create' | 'poster' | 'set
 
 const put = (write: Write): LsmAction => ({ do: 'put', ...write });
 
-/** The time for a step with several trips. */
-const SERIES_MS = 3000;
 /** A search for this key passes the tower of `pig`, so it skips entries whatever the reader's key. */
 const SOUGHT = 'yak';
 /** Earlier writes, which are synced and not in key order. The seed gives the first a tall tower. */
@@ -118,12 +116,11 @@ export function loseWrite(): Scene {
         },
       ],
       restart: (passage) => [
-        outageStep(passage, 'The power cut erases the memory, including the page cache.'),
+        outageStep(passage, 'The power cut erases everything in memory.'),
         {
           name: 'Restart',
           phrase: 'The store restarts from its log',
           legs: passage.all('memtable.insert'),
-          motionMs: SERIES_MS,
           caption: sentence`After the restart, ${writeText(passage.after.lost[0] as Write)} is ${LOST}, although it was acknowledged. Writing to a file does not put the bytes on the disk.`,
           focus: 'client',
         },
@@ -167,7 +164,7 @@ export function recoverWrite(write: Write): Scene {
     presses: [CUT],
     steps: {
       restart: (passage) => [
-        outageStep(passage, 'The memory is erased, but every record of the log is on the disk.'),
+        outageStep(passage, 'The memory is erased, but the log survives.'),
         {
           name: 'Replay',
           phrase: 'The store repeats each logged write',
@@ -175,7 +172,6 @@ export function recoverWrite(write: Write): Scene {
           from: passage.find('memtable.insert'),
           at: passage.all('memtable.insert').at(-1),
           legs: passage.all('memtable.insert'),
-          motionMs: SERIES_MS,
         },
         {
           name: 'Result',
@@ -237,7 +233,6 @@ export function flushWrite(write: Write): Scene {
       from: passage.find('memtable.freeze'),
       at: passage.find('file.durable', ({ event }) => event.file.endsWith('.sst')),
       legs: tableLegs(passage).filter(({ event }) => 'file' in event),
-      motionMs: SERIES_MS,
       focus: passage.after.tables.map((table) => partOf(table)),
     },
     {

@@ -36,6 +36,7 @@ export const events: Descriptions<ClientEvent | OwnEvent> = {
 
 /** A get has a step for each of its first misses. */
 const MISSES_MAX = 4;
+const WRITE_MS = 1500;
 
 /** Returns the members of a step whose motion the drawing follows. */
 const moving = (name: Phase, motionMs: number) => ({ name, motionMs, isContinuous: true });
@@ -285,7 +286,7 @@ function writeSteps(passage: MemtablePassage): StepDrafts {
   if (!row) return [];
   const { key, value, end, sequence } = row;
   const legs = [passage.find('wal.append'), passage.all('wal.sync').at(-1), at];
-  const write = { legs, focus: ['log', `entry-${sequence}`] };
+  const write = { legs, motionMs: WRITE_MS, focus: ['log', `entry-${sequence}`] };
   const older = after.memtable.rows.filter((one) => one.key === key && !one.end)[1];
   const kept = older?.value === null ? ' The tombstone stays, hidden by the newer entry.' : '';
   if (value !== null)

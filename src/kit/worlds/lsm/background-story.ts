@@ -13,8 +13,6 @@ import type { LsmAction, LsmEvent } from './world.ts';
 
 export type LsmPassage = Passage<LsmAction, LsmState, LsmEvent>;
 
-const EDIT_MS = 2700;
-
 const tablePart = (number: number): string => partOf({ kind: 'table', number });
 const isTable = ({ event }: Recorded<{ file: string }>): boolean => event.file.endsWith('.sst');
 
@@ -97,7 +95,6 @@ export function flushSteps(passage: LsmPassage): StepDrafts {
       caption: `One atomic edit of the manifest adds table ${table.number} to the database, and makes the old log obsolete.`,
       at: edit,
       legs: editLegs(passage, edit),
-      motionMs: EDIT_MS,
       code: 'store.flush.end',
       focus: ['manifest', focus],
     },
@@ -233,7 +230,6 @@ export function compactionSteps(passage: LsmPassage): StepDrafts {
       ...passage.stepAt(edit, ['manifest', ...focus], 'Manifest')!,
       phrase: 'One manifest edit switches the tables',
       legs: editLegs(passage, edit),
-      motionMs: EDIT_MS,
       code: 'compaction.end',
     },
     passage.find('compaction.end') && {

@@ -39,9 +39,6 @@ import { MANY_WRITES, SCAN_KEYS_MAX } from './world.ts';
 
 const AT_LIMIT = `This run has reached its limit of ${grouped(EVENTS_MAX)} events. You can still examine it and rewind it, or start over.`;
 
-/** The time in which several entries travel, one after another. */
-const SERIES_MS = 2400;
-
 const say = (caption: CaptionSource, code: string, focus = 'client'): StepDrafts => [
   { name: 'Result', caption, code, focus },
 ];
@@ -134,11 +131,7 @@ function summaries(passage: LsmPassage, stepsMax: number): StepDraft[] {
   if (steps.length <= stepsMax) return steps;
   const caption = `The levels are over their limits, so ${steps.length - stepsMax + 1} compactions move tables down, one after another.`;
   const code = steps[stepsMax - 1]?.code;
-  const motion = {
-    phrase: 'Compactions move tables down',
-    legs: tableLegs(passage),
-    motionMs: SERIES_MS,
-  };
+  const motion = { phrase: 'Compactions move tables down', legs: tableLegs(passage) };
   return [
     ...steps.slice(0, stepsMax - 1),
     { ...motion, name: 'Compact', caption, code, at: passage.end, focus: 'disk' },
@@ -319,7 +312,6 @@ function scan(passage: LsmPassage, from: string): StepDrafts {
       from: passage.find('client.scan'),
       at: end,
       legs: passage.all('client.scan'),
-      motionMs: SERIES_MS,
       code: 'scanStart',
       focus: read,
     },
@@ -373,7 +365,7 @@ function many(passage: LsmPassage): StepDrafts {
       caption: 'The cycle repeats: writes fill the memtable, and compactions move tables down.',
       at: passage.end,
       legs,
-      motionMs: 6000,
+      motionMs: 5000,
       code: passage.all('compaction.begin').at(-1),
       focus: 'client',
     },
@@ -421,7 +413,6 @@ function recovery(passage: LsmPassage): StepDrafts {
       from: replayed[0],
       at: replayed.at(-1),
       legs: replayed,
-      motionMs: SERIES_MS,
       code: 'replayed',
       focus: partOf(memtable),
     },

@@ -2,8 +2,10 @@
 
 import type { StepDraft, StepDrafts } from '../../play/steps.ts';
 
-/** The objects arrive shortly before the phrase ends, so that the reader sees them in place. */
-const TRAVEL_MS = 1600;
+/** A single trip ends shortly before its phrase, so that the reader sees the object in place. */
+const TRIP_MS = 1600;
+/** The time that several legs share. */
+const SERIES_MS = 2700;
 
 /**
  * Gives each step that moves the time to travel. Any other step shows its result and its sentence at
@@ -14,7 +16,7 @@ export function paced(drafts: StepDrafts): StepDraft[] {
     .filter((draft) => !!draft)
     .map((draft) =>
       draft.isContinuous || draft.legs?.some(Boolean)
-        ? { motionMs: TRAVEL_MS, ...draft }
+        ? { motionMs: (draft.legs?.length ?? 0) > 1 ? SERIES_MS : TRIP_MS, ...draft }
         : { ...draft, phrase: undefined, motionMs: 0 },
     );
 }
