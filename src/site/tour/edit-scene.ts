@@ -20,6 +20,7 @@ export function removeSync(write: Write): Scene {
         appendStep(passage),
         {
           name: 'Reply',
+          phrase: 'The edited store replies at once',
           caption:
             'The edited store skips the sync, and acknowledges the write as durable. Reads find the write, so nothing looks wrong to the client.',
           focus: 'client',
@@ -27,12 +28,11 @@ export function removeSync(write: Write): Scene {
         },
       ],
       restart: (passage) => [
-        outageStep(passage, 'The power cut erases the record, which never reached the disk.'),
+        outageStep(passage, 'The power cut erases the unsynced record.'),
         {
           name: 'Restart',
           caption: sentence`${writeText(write)} is ${LOST} again. Only a power cut reveals this bug, which is why databases are tested with simulated ones. The edit ends with this stop.`,
           focus: 'client',
-          motionMs: 0,
         },
       ],
     },

@@ -7,6 +7,7 @@ import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts'
 import { capitalize, listText, plural } from '../../../kit/ui/format.ts';
 import { visible, word } from '../../../kit/worlds/lsm/words.ts';
 import { CLIENT_EVENTS } from '../../../kit/worlds/store/client-events.ts';
+import { paced } from '../../../kit/worlds/store/paced.ts';
 import { replayStep } from '../../../kit/worlds/store/replay.ts';
 import type { Row } from '../../../kit/worlds/store/tables.ts';
 import type { ClientEvent } from '../../../kit/worlds/store/world.ts';
@@ -41,9 +42,9 @@ const WRITE_MS = 1500;
 const moving = (name: Phase, motionMs: number) => ({ name, motionMs, isContinuous: true });
 
 export function narrate(passage: MemtablePassage): StepDrafts {
-  const steps = stepsOf(passage).filter((step) => !!step);
+  const steps = paced(stepsOf(passage));
   if (steps.length > 0) return steps;
-  const last = passage.stepAt(passage.entries.at(-1), 'memory');
+  const [last] = paced([passage.stepAt(passage.entries.at(-1), 'memory')]);
   if (!last) return [{ caption: 'Nothing changes.', code: 'nothing' }];
   if (passage.action.do !== 'work' || passage.find('store.flush.end')) return [last];
   // A slice continues after its last event, so no event selects the call.
@@ -293,6 +294,7 @@ function writeSteps(passage: MemtablePassage): StepDrafts {
       {
         ...write,
         name: 'Put',
+        phrase: 'The put is logged, and then inserted',
         caption: sentence`${entryText(row)} is synced to the log, and then goes into the memtable.${kept}`,
         code: at,
       },
