@@ -57,7 +57,7 @@ const RUNS = {
   ),
   staleReplica: after('distribution/replica-lag#replica-lag', ...ASYNCHRONOUS),
   staleCache: {
-    ...after('operation/change-streams#dual-write', { do: 'change', crashes: true }),
+    ...after('operation/change-streams#dual-write', { do: 'change', count: 2 }, { do: 'cut' }),
     event: 'sync.crash',
   },
   failover: after('distribution/replica-lag#failover', ...ASYNCHRONOUS),

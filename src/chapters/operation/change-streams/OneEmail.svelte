@@ -33,7 +33,7 @@ let { label, children }: { label: string; children?: Snippet } = $props();
   actions={(player) => [{ label: 'Run the trials', action: () => playWith(player, {}) }]}
   {children}
 >
-  {#snippet stage(player)}<Systems {player} isTrial />{/snippet}
+  {#snippet stage(player)}<Systems {player} />{/snippet}
   {#snippet controls(player)}
     {const { saves, key } = $derived(settingsOf(player))}
     <SelectField

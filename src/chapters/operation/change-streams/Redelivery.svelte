@@ -27,5 +27,5 @@ const actions = () => [
   stageHeight="16rem"
   {actions}
 >
-  {#snippet stage()}<Systems {player} isTrial />{/snippet}
+  {#snippet stage()}<Systems {player} />{/snippet}
 </Figure>

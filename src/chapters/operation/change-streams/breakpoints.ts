@@ -3,8 +3,12 @@
 import { type Breakpoints, labeled, plain } from '../../../kit/code/breakpoint.ts';
 
 const path = 'src/chapters/operation/change-streams/world.ts';
-const PRICE = plain('price', 'priceText(price)');
-const CHANGE_PRICE = { path, symbol: 'SyncWorld.changePrice', values: [PRICE] };
+const WRITE = {
+  path,
+  symbol: 'SyncWorld.#deliver',
+  line: 'store.write(',
+  values: [plain('store', 'write.to'), plain('price', 'priceText(write.price)')],
+};
 
 export default {
   read: {
@@ -16,15 +20,15 @@ export default {
     note: 'The consumer receives every commit after its saved position.',
     values: [labeled('commits', 'commits.length')],
   },
-  'sync.commit': { ...CHANGE_PRICE, line: 'this.#database.write(' },
-  'sync.cache': { ...CHANGE_PRICE, line: 'this.#cache.write(' },
+  'sync.commit': WRITE,
+  'sync.cache': WRITE,
   'sync.apply': {
     path,
     symbol: 'SyncWorld.consume',
     line: 'this.#cache.write(',
-    values: [labeled('commit', 'number'), PRICE],
+    values: [labeled('commit', 'number'), plain('price', 'priceText(price)')],
   },
   'sync.crash': 'No code runs. The application stops, and neither store is told.',
-  'sync.restart': 'No code runs. The pending write existed only in the application’s memory.',
+  'sync.restart': 'No code runs. The application starts with an empty memory.',
   'sync.stream': 'No code runs. This step changes the design of the application.',
 } satisfies Breakpoints;

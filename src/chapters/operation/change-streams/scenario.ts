@@ -1,14 +1,19 @@
-// Scenarios: an application that crashes between two writes, and a consumer that crashes between
+// Scenarios: an application that the reader kills, and a consumer that crashes between
 // applying a commit and saving its position.
 
-import { boolean, oneOf, optional } from '../../../kit/play/action-schema.ts';
-import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
-import { narrateChange, narrateStream, narrateTrial, SYNC_EVENTS } from './story.ts';
+import { integer, oneOf, optional } from '../../../kit/play/action-schema.ts';
+import {
+  type Context,
+  type Cut,
+  defineScenario,
+  type Scenario,
+} from '../../../kit/play/scenario.ts';
+import { narrateTrial, narrateWrites, SYNC_EVENTS } from './story.ts';
 import { type Commits, firstFailure, runTrial, SALE } from './trials.ts';
 import {
   type Design,
+  isUnfinished,
   KEYS,
-  type Price,
   type SyncEvent,
   type SyncView,
   SyncWorld,
@@ -16,13 +21,17 @@ import {
 } from './world.ts';
 
 export type WriteAction =
-  | { readonly do: 'change'; readonly crashes: boolean; readonly product?: string }
-  | { readonly do: 'stream' };
+  | { readonly do: 'change'; readonly count: number }
+  | { readonly do: 'stream' }
+  /** Kills the application. A card in flight has made `offset` percent of its trip. */
+  | (Cut & { readonly offset?: number });
 export type TrialAction = { readonly do: 'trial' } & Design;
 type TrialScenario = Scenario<Context<SyncEvent>, TrialAction, SyncView, SyncEvent>;
 
-export const CRASH: WriteAction = { do: 'change', crashes: true };
-export const CHANGE: WriteAction = { do: 'change', crashes: false };
+export const CHANGE_TWICE: WriteAction = { do: 'change', count: 2 };
+export const CHANGE: WriteAction = { do: 'change', count: 1 };
+export const FINISH: WriteAction = { do: 'change', count: 0 };
+export const KILL: WriteAction = { do: 'cut' };
 export const STREAM: WriteAction = { do: 'stream' };
 export const trialWith = (saves: Design['saves'], key: Design['key'] = 'none'): TrialAction => ({
   do: 'trial',
@@ -30,54 +39,56 @@ export const trialWith = (saves: Design['saves'], key: Design['key'] = 'none'): 
   key,
 });
 
-/** The price of tea changes only once, so no later write corrects it. */
-const PRICES: readonly Price[] = [
-  ['tea', '14'],
-  ['mug', '17'],
-  ['pot', '35'],
-  ['mug', '19'],
-];
-
 const SHARED = {
   initial: new SyncWorld({ seed: 1, trace: () => {} }).view,
   project: (_: SyncView, { event }: { event: SyncEvent }) => event.view,
   events: SYNC_EVENTS,
 };
 
+const TEA_DOLLARS = ['12', '14', '17', '19'];
+const CHANGE_LABELS = ['Continue', 'Change the price', 'Change the price twice'];
+
 export const dualWrite = defineScenario<SyncWorld, WriteAction, SyncView, SyncEvent>({
   ...SHARED,
   id: 'dual-write',
+  version: 2,
   actions: {
-    change: {
-      label: ({ crashes }) => (crashes ? 'Change a price and crash' : 'Change a price'),
-      fields: { crashes: boolean, product: optional(oneOf(PRICES.map(([product]) => product))) },
-    },
+    change: { label: ({ count }) => `${CHANGE_LABELS[count]}`, fields: { count: integer(0, 2) } },
+    cut: { label: 'Kill the application', fields: { offset: optional(integer(0, 99)) } },
     stream: 'Use a change stream',
   },
   create: (context) => new SyncWorld(context),
   apply(world, action) {
-    const price = PRICES[world.view.log.length];
-    if (action.do === 'stream') world.startStream();
-    else if (price) world.changePrice([action.product ?? price[0], price[1]], action.crashes);
+    world.finish();
+    if (action.do !== 'change') return world.startStream();
+    for (const dollars of TEA_DOLLARS.slice(world.view.log.length).slice(0, action.count)) {
+      world.finish();
+      world.changePrice(['tea', dollars]);
+    }
   },
+  cutPower: (world) => world.killApplication(),
   buttons(view) {
-    const unavailable =
-      view.log.length < PRICES.length
+    const isOpen = isUnfinished(view);
+    const change = view.log.length === 0 && !view.isStreaming ? CHANGE_TWICE : CHANGE;
+    const whyFull =
+      isOpen || view.log.length < TEA_DOLLARS.length
         ? undefined
         : 'The figure has no more prices. Start over to change them again.';
+    const unavailable = view.down ? 'The application is down.' : whyFull;
+    const needsStream = !view.isStreaming && staleIn(view).length > 0;
     return [
-      { action: CRASH, kind: 'fault', unavailable },
-      { action: CHANGE, unavailable },
+      { action: KILL, kind: 'fault', unavailable, isSuggested: isOpen },
+      { action: isOpen ? FINISH : change, unavailable, isSuggested: !needsStream },
       {
         action: STREAM,
         unavailable: view.isStreaming ? 'The consumer is already running.' : undefined,
-        isSuggested: staleIn(view).length > 0,
+        isSuggested: needsStream,
       },
     ];
   },
-  opening: 'The application writes each new price twice: to the database, and then to the cache.',
-  narrate: (passage) =>
-    passage.action.do === 'stream' ? narrateStream(passage) : narrateChange(passage),
+  opening:
+    'The application writes each new price of tea to the database, and then to the cache. You can kill it at any moment.',
+  narrate: narrateWrites,
 });
 
 /** The third step is the first half of the second commit. */

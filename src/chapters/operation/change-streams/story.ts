@@ -1,78 +1,103 @@
 // The sentences that narrate the application and the consumer.
 
+import type { Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { faultIn } from './trials.ts';
-import { type Design, type Price, type SyncEvent, type SyncView, staleIn } from './world.ts';
+import { type Design, isUnfinished, type SyncEvent, type SyncView, staleIn } from './world.ts';
 
 type SyncPassage<A = unknown> = Passage<A, SyncView, SyncEvent>;
+type Entry = Recorded<SyncEvent>;
 
-export function narrateChange(passage: SyncPassage): StepDrafts {
-  const at = passage.find('sync.commit');
-  if (!at) return [];
-  const { log, isStreaming } = at.event.view;
-  const [product, dollars] = log.flat().at(-1) as Price;
-  const crash = passage.find('sync.crash');
-  return [
-    {
-      caption: `The application commits a new price to the database: ${product} now costs $${dollars}.`,
-      at,
-      focus: `database-${product}`,
-    },
-    crash && {
-      caption: isStreaming
-        ? 'The application crashes, but its commit is already in the change log.'
-        : 'The application crashes before its second write, the one to the cache.',
-      at: crash,
-      focus: 'application',
-    },
-    isStreaming && {
-      caption: `The consumer reads commit ${log.length} from the log, and writes $${dollars} to the cache.`,
-      at: passage.find('sync.apply'),
-      focus: ['consumer', `cache-${product}`],
-    },
-    crash &&
-      !isStreaming && {
-        caption:
-          'The application restarts with no record of the missing write, so it never retries.',
-        at: passage.find('sync.restart'),
-        focus: 'application',
-      },
-    !crash && !isStreaming && passage.stepAt('sync.cache', `cache-${product}`),
-    comparison(passage),
-  ];
+/** The time in which a card makes one trip. */
+const TRIP_MS = 1500;
+const ARRIVALS: readonly unknown[] = ['sync.commit', 'sync.cache', 'sync.apply'];
+
+const teaIn = (prices: SyncView['cache']): string => `$${new Map(prices).get('tea')}`;
+
+export function narrateWrites(passage: SyncPassage): StepDrafts {
+  const steps = passage.entries.flatMap((at) => stepAt(passage, at) ?? []);
+  const last = passage.entries.at(-1);
+  if (!last) return [];
+  // A kill can end an action between two steps.
+  if (steps.at(-1)?.at !== last)
+    return [...steps, { caption: passage.describe(last), code: 'summary', motionMs: 0 }];
+  return [...steps.slice(0, -1), { ...steps.at(-1), ...resultOf(passage) }];
 }
 
-export function narrateStream(passage: SyncPassage): StepDrafts {
-  const count = passage.all('sync.save').length;
-  return [
-    passage.stepAt('sync.stream', 'consumer'),
-    count > 0 && {
-      caption: `The consumer reads ${plural(count, 'commit')} from the change log, and updates the cache.`,
-      at: passage.all('sync.apply').at(-1),
-      focus: ['log', 'consumer'],
-      code: { name: 'read', at: passage.find('sync.stream') },
-    },
-    comparison(passage),
-  ];
-}
-
-function comparison(passage: SyncPassage): StepDraft {
-  const view = passage.after;
-  const stale = staleIn(view);
-  const [product, cached] = stale[0] ?? [];
-  const actual = view.database.find(([name]) => name === product)?.[1];
-  if (product)
+/** Returns the step that ends with this event, if any. */
+function stepAt(passage: SyncPassage, at: Entry): StepDraft | undefined {
+  const { type, view } = at.event;
+  const next = passage.slice(at.index + 1).entries[0]?.event.type;
+  if (type === 'sync.commit' || type === 'sync.cache') return writeStep(passage, at);
+  if (type === 'sync.stream') return passage.stepAt(at, 'consumer', 'Switch');
+  if (type === 'sync.restart') return passage.stepAt(at, 'application', 'Restart');
+  if (type === 'sync.save' && next !== 'sync.apply') {
+    const start = passage.find('sync.read', ({ index }) => index < at.index);
     return {
-      caption: `Customers see ${product} at $${cached} in the cache, and the database charges them $${actual}. Waiting will not fix it.`,
-      focus: stale.flatMap(([name]) => [`database-${name}`, `cache-${name}`]),
-      code: 'summary',
+      caption: `The consumer ${view.down ? 'is still running, and ' : ''}copies ${teaIn(view.cache)} from the change log to the cache.`,
+      ...consuming(passage.slice(start?.index ?? passage.first, at.index + 1), ['sync.apply']),
+      name: 'Apply',
+      code: start ? { name: 'read', at: start } : 'summary',
     };
-  const caption = view.isStreaming
-    ? `${passage.find('sync.crash') ? 'Despite the crash, the' : 'The'} cache matches the database, and the consumer has saved position ${view.saved}.`
-    : 'Both writes succeeded, so the cache matches the database.';
-  return { caption, focus: ['database', 'cache'], code: 'summary' };
+  }
+  if (type !== 'sync.crash' || ARRIVALS.includes(next)) return undefined;
+  const caption =
+    view.writes?.[1]?.stage === 'lost'
+      ? 'The kill erases the application’s memory, so its write to the cache is never sent.'
+      : 'The kill erases the application’s memory, but no write is waiting there.';
+  return { caption, at, name: 'Kill', focus: 'application' };
+}
+
+function writeStep(passage: SyncPassage, at: Entry): StepDraft {
+  const { type, view, commit } = at.event;
+  const sent = passage.slice(passage.first, at.index).entries.at(-1);
+  const store = type === 'sync.commit' ? 'database' : 'cache';
+  const trip = `${teaIn(view[store])} to the ${store}`;
+  const nth = view.isStreaming ? 'only' : store === 'database' ? 'first' : 'second';
+  const effect = store === 'cache' ? 'so both systems agree' : `which logs it as commit ${commit}`;
+  const legs = view.down ? [sent] : [sent, at];
+  return {
+    caption: `${view.down ? 'Before it died, the application sent' : `The ${nth} write takes`} ${trip}, ${effect}.`,
+    phrase: view.down ? 'The write in flight still travels' : `The ${nth} write: ${trip}`,
+    name: store === 'cache' ? 'Write' : 'Commit',
+    at,
+    legs,
+    motionMs: legs.length * TRIP_MS,
+    focus: store,
+  };
+}
+
+/** Returns the motion of the consumer's work. A card travels before each event of these types. */
+function consuming(
+  { entries, end }: SyncPassage,
+  types: readonly unknown[] = ['sync.apply', 'sync.save'],
+): Partial<StepDraft> {
+  const legs = entries.filter((_, index) => types.includes(entries[index + 1]?.event.type));
+  const motionMs = Math.min((2 * legs.length) / types.length, 4) * TRIP_MS;
+  const phrase = motionMs > 0 ? 'The consumer works through the change log' : undefined;
+  return { at: end, legs, motionMs, phrase, focus: 'consumer' };
+}
+
+function resultOf(passage: SyncPassage): StepDraft {
+  const { after } = passage;
+  const [paid, seen] = [teaIn(after.database), teaIn(after.cache)];
+  if (isUnfinished(after))
+    return {
+      caption: after.isStreaming
+        ? `Paused: the cache lacks ${paid}, but the change log has it. Now kill the application.`
+        : `Paused between the writes: the database has ${paid}, but the cache’s write is only in memory. Now kill the application.`,
+    };
+  const start = passage.find('sync.crash') ? 'Despite the kill, the' : 'The';
+  const reason = after.isStreaming
+    ? 'the consumer gets every commit from the log'
+    : 'no write was lost';
+  const caption =
+    staleIn(after).length > 0
+      ? `The application restarts with no record of the missing write. Customers see ${seen} and pay ${paid}, and waiting will not fix it.`
+      : `${start} cache matches the database, because ${reason}.`;
+  return { caption, focus: ['database', 'cache'] };
 }
 
 export function narrateTrial(passage: SyncPassage<Design>): StepDrafts {
@@ -83,7 +108,7 @@ export function narrateTrial(passage: SyncPassage<Design>): StepDrafts {
     passage.action.saves === 'after'
       ? 'For each commit, the consumer updates the cache, emails Ann, and then saves its position.'
       : 'For each commit, the consumer saves its position, and then updates the cache and emails Ann.';
-  const work = { caption, at: crash?.index ?? passage.end, focus: 'consumer' };
+  const work = { caption, ...consuming(passage.slice(passage.first, crash?.index)) };
   if (!crash) return [work, { caption: fault ?? success, focus: 'inbox' }];
   const { commit, view } = crash.event;
   const isSaved = view.saved === commit;
@@ -98,7 +123,7 @@ export function narrateTrial(passage: SyncPassage<Design>): StepDrafts {
     },
     {
       caption: `It restarts from its saved position, ${view.saved}, so it ${isSaved ? `skips commit ${commit}` : `receives commit ${commit} again`}.`,
-      at: passage.end,
+      ...consuming(passage.slice(crash.index + 1)),
       focus: ['consumer', `commit-${commit}`],
     },
     {
@@ -112,12 +137,14 @@ export function narrateTrial(passage: SyncPassage<Design>): StepDrafts {
 
 export const SYNC_EVENTS: Descriptions<SyncEvent, SyncView> = {
   'sync.begin': ({ commit }) => `The change log has ${plural(commit, 'commit')}.`,
+  'sync.send': () => 'The application sends a write.',
   'sync.commit': ({ commit }) => `The database logs the new price as commit ${commit}.`,
-  'sync.cache': () => 'The application writes the same price to the cache.',
+  'sync.cache': () => 'The cache stores the same price.',
   'sync.crash': ({ view }) => `The ${view.down} crashes.`,
   'sync.restart': () => 'The crashed process restarts.',
   'sync.stream': () =>
     'The application stops writing to the cache. A consumer of the change log takes over that job.',
+  'sync.read': () => 'The consumer reads the commits after its saved position.',
   'sync.apply': ({ commit }) => `The consumer applies a price from commit ${commit}.`,
   'sync.save': ({ commit }) => `The consumer saves position ${commit}.`,
 };

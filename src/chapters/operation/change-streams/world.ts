@@ -4,7 +4,7 @@
 //     application ──> database ──> change log ──> consumer ──> cache, mail service
 //          └───────────────── dual write ────────────────────> cache
 //
-// A process crashes by returning early. The other systems keep their data.
+// A kill loses the application's pending writes, but a write that it has sent still arrives.
 
 import {
   Batch,
@@ -37,6 +37,12 @@ export interface Design {
   readonly key: (typeof KEYS)[number];
 }
 
+interface Write {
+  readonly to: 'database' | 'cache';
+  readonly price: Price;
+  stage: 'pending' | 'sent' | 'done' | 'lost';
+}
+
 export interface SyncView {
   readonly database: readonly Price[];
   readonly cache: readonly Price[];
@@ -46,9 +52,12 @@ export interface SyncView {
   readonly saved: number;
   readonly isStreaming: boolean;
   readonly down: 'application' | 'consumer' | undefined;
+  /** The writes of the application's latest change. */
+  readonly writes: readonly Write[] | undefined;
 }
 
-type Happening = 'begin' | 'commit' | 'cache' | 'crash' | 'restart' | 'stream' | 'apply' | 'save';
+type OfProcess = 'begin' | 'crash' | 'restart' | 'stream';
+type Happening = OfProcess | 'send' | 'commit' | 'cache' | 'read' | 'apply' | 'save';
 
 /** `commit` is the number of the commit that the event concerns. */
 export type SyncEvent = {
@@ -79,6 +88,10 @@ export class SyncWorld {
   #saved: Position;
   #savedNumber = 0;
   #isStreaming = false;
+  /** The number of commits that the consumer has begun to read. */
+  #readCount = 0;
+  #writes: Write[] | undefined;
+  #down: SyncView['down'];
 
   constructor({ seed, trace }: Pick<Context<SyncEvent>, 'seed' | 'trace'>) {
     this.#random = new Random(seed);
@@ -97,11 +110,12 @@ export class SyncWorld {
       inbox: [...this.#inbox],
       saved: this.#savedNumber,
       isStreaming: this.#isStreaming,
-      down: undefined,
+      down: this.#down,
+      writes: structuredClone(this.#writes),
     };
   }
 
-  emit(happening: Happening, commit = this.view.log.length, down?: SyncView['down']): void {
+  emit(happening: Happening, commit = this.view.log.length, down = this.#down): void {
     this.#trace({ type: `sync.${happening}`, commit, view: { ...this.view, down } });
   }
 
@@ -111,24 +125,53 @@ export class SyncWorld {
     this.#isStreaming = true;
   }
 
-  /** The application changes a price. It writes to the cache too, unless a consumer does that. */
-  changePrice(price: Price, crashes: boolean): void {
-    this.#database.write(batchOf([price]));
-    this.emit('commit');
-    if (crashes) {
-      this.emit('crash', undefined, 'application');
-      this.emit('restart');
-    } else if (!this.#isStreaming) {
-      this.#cache.write(batchOf([price]));
-      this.emit('cache');
+  /** Stops after the commit. The application writes to the cache too, unless a consumer does. */
+  changePrice(price: Price): void {
+    const commit: Write = { to: 'database', price, stage: 'pending' };
+    this.#writes = this.#isStreaming ? [commit] : [commit, { ...commit, to: 'cache' }];
+    this.#deliver(commit);
+  }
+
+  /** Does the remaining work of the application and the consumer. */
+  finish(): void {
+    for (const write of this.#writes ?? []) this.#deliver(write);
+    if (!this.#isStreaming) return;
+    const { length } = this.view.log;
+    if (this.#readCount < length) {
+      this.#readCount = length;
+      this.emit('read');
     }
-    if (this.#isStreaming) for (const _ of this.consume());
+    for (const _ of this.consume());
+  }
+
+  /** Can be called at any event, whose action then has no further effect. */
+  killApplication(): void {
+    for (const write of this.#writes ?? []) if (write.stage === 'pending') write.stage = 'lost';
+    this.#down = 'application';
+    this.emit('crash');
+    this.finish();
+    this.#down = undefined;
+    this.#writes = this.#writes?.filter(({ stage }) => stage === 'lost');
+    this.emit('restart');
   }
 
   startStream(): void {
     this.#isStreaming = true;
+    this.#writes = [];
     this.emit('stream');
-    for (const _ of this.consume());
+    this.finish();
+  }
+
+  #deliver(write: Write): void {
+    if (write.stage === 'pending') {
+      write.stage = 'sent';
+      this.emit('send');
+    }
+    if (write.stage !== 'sent') return;
+    const store = write.to === 'database' ? this.#database : this.#cache;
+    store.write(batchOf([write.price]));
+    write.stage = 'done';
+    this.emit(write.to === 'database' ? 'commit' : 'cache');
   }
 
   /** Handles the commits after the saved position, and yields at each point where it can crash. */
@@ -197,6 +240,11 @@ function pricesOf({ writes }: LoggedCommit): Price[] {
 }
 
 export const priceText = ([product, dollars]: Price): string => `${product} $${dollars}`;
+export const dollarsText = ([, dollars]: Price): string => `$${dollars}`;
+
+/** Reports whether a committed price is still on its way to the cache. */
+export const isUnfinished = ({ writes, isStreaming, saved, log }: SyncView): boolean =>
+  isStreaming ? saved < log.length : writes?.[1]?.stage === 'pending';
 
 /** Returns the prices that the cache has wrong. */
 export function staleIn({ cache, database }: SyncView): Price[] {
