@@ -49,6 +49,7 @@ async function prepareAll(): Promise<void> {
         <li
           class={['shape', { mistake: index === mistake }]}
           data-concept={isSkipped ? 'aborted' : 'committed'}
+          data-part="entry-{index}"
         >
           <span>{entry.time}</span><span>{entry.verb}</span><span>{rowsOf(entry)}</span>
         </li>

@@ -1,15 +1,18 @@
 <script lang="ts">
 // Draws the latest statement, the replicas, the archive and the restored copy, from top to bottom.
 import type { Snippet } from 'svelte';
+import { foldLabels } from '../../../kit/draw/fold-labels.ts';
 import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import Server from '../../../kit/draw/Server.svelte';
 import Statement from '../../../kit/draw/sql/Statement.svelte';
+import { travel } from '../../../kit/draw/travel.svelte.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import Archive from './Archive.svelte';
 import { SERVERS } from './cluster.ts';
 import type { Order } from './days.ts';
 import type { ShopPlayer } from './scenario.ts';
+import { tripsBetween } from './trips.ts';
 import { placedIds, statusIn } from './view.ts';
 
 /** The exercise draws the copy's orders as `choices`, and shows one replica with each status. */
@@ -18,12 +21,19 @@ let { player, choices }: { player: ShopPlayer; choices?: Snippet } = $props();
 const { statement, replicas, log, copy, mistake } = $derived(player.state);
 const countOf = ({ length }: readonly Order[]) =>
   choices ? plural(length, 'order') : `${length} of ${placedIds(player.state).length} orders`;
-const note = $derived(
-  copy ? `as of ${log[copy.until]?.time}: ${countOf(copy.orders)}` : 'none yet',
-);
+const before = $derived(player.leg?.before);
+const sourceOf = (id: number) =>
+  choices ? 'copy' : player.state.isRepaired ? `copy-${id}` : 'statement';
+const trips = $derived(before ? tripsBetween(before, player.state, sourceOf) : []);
+const classOf = (name: string) => ({ flight: trips.some(({ part }) => part === name) });
+const note = $derived.by(() => {
+  if (!copy) return 'none yet';
+  const isRestoring = before && before.copy !== copy;
+  return `as of ${log[copy.until]?.time}${isRestoring ? '' : `: ${countOf(copy.orders)}`}`;
+});
 </script>
 
-{#snippet cards(orders: readonly Order[], label: string)}
+{#snippet cards(orders: readonly Order[], label: string, holder: number | string)}
   <div class="ui-cells" role="group" aria-label={label}>
     {#each placedIds(player.state) as id (id)}
       {const status = $derived(statusIn(orders, id))}
@@ -33,13 +43,18 @@ const note = $derived(
           ...(choices && status && { value: status }),
           record: status ? 'durable' : 'lost',
         }}
-        part="order-{id}"
+        part="order-{id} {holder}-{id}"
+        class={classOf(`${holder}-${id}`)}
       />
     {/each}
   </div>
 {/snippet}
 
-<div class={['recovery ui-stack ui-narrow', { detailed: choices }]}>
+<div
+  class={['recovery ui-stack ui-narrow', { detailed: choices }]}
+  {@attach travel(() => player.leg?.progress, trips)}
+  {@attach foldLabels(() => player.leg)}
+>
   {#if !choices}
     <div class="sent" data-part="statement">
       <Statement label={statement?.[0]} text={statement?.[1] ?? ' '} />
@@ -48,9 +63,14 @@ const note = $derived(
   <div class="replicas ui-equal" role="group" aria-label="Replicas">
     {#each choices ? SERVERS.slice(0, 1) : SERVERS as node, index (node)}
       {const orders = $derived(replicas[index] ?? [])}
-      {const label = $derived(plural(orders.length, 'order'))}
+      {const label = $derived(plural((before?.replicas[index] ?? orders).length, 'order'))}
       <Server {node} {label} part="replica" {...choices && { name: 'Cluster' }}>
-        <div class="orders">{@render cards(orders, 'Orders')}</div>
+        <div class="orders">{@render cards(orders, 'Orders', index)}</div>
+        {#if !choices && mistake === log.length && orders.length > 0}
+          <b class={['delete ui-label', classOf(`${index}-delete`)]} data-part="{index}-delete">
+            DELETE
+          </b>
+        {/if}
       </Server>
     {/each}
   </div>
@@ -60,7 +80,7 @@ const note = $derived(
       {#if choices}
         {@render choices()}
       {:else if copy}
-        {@render cards(copy.orders, 'Restored orders')}
+        {@render cards(copy.orders, 'Restored orders', 'copy')}
       {/if}
     </div>
   </Medium>
@@ -92,6 +112,18 @@ const note = $derived(
 .orders {
   min-height: calc(var(--rows) * (var(--height) + 3px) + 5px);
   padding: 4px;
+}
+
+.delete {
+  inset: auto 4px 4px auto;
+  padding: 3px var(--space-1);
+  background: var(--c-corrupt);
+  color: var(--on-solid);
+}
+
+/* The color of a card that is folded into a dot. */
+.recovery :global(.flight) {
+  --m: var(--edge, var(--c-corrupt));
 }
 
 .copy {

@@ -9,10 +9,16 @@ import type { ShopAction, ShopEvent } from './world.ts';
 
 type ShopPassage = Passage<ShopAction, ShopView, ShopEvent>;
 
+/** The time in which a statement or a group of rows travels. */
+const TRIP_MS = 2000;
+
 export function narrateRecovery(passage: ShopPassage): StepDrafts {
   if (passage.action.do === 'mistake') return mistakeSteps(passage);
   if (passage.entries.length === 0) return [];
-  return passage.action.do === 'restore' ? [restoreStep(passage.after)] : copySteps(passage);
+  if (passage.action.do === 'copy') return copySteps(passage);
+  return [
+    { ...restoreStep(passage.after), ...restoring(passage, 'The restore replays the archive') },
+  ];
 }
 
 function mistakeSteps(passage: ShopPassage): StepDrafts {
@@ -20,7 +26,7 @@ function mistakeSteps(passage: ShopPassage): StepDrafts {
   const [sent, logged] = [passage.find('shop.statement'), passage.find('shop.archive')];
   const [kept, placed] = [after.copy?.orders.length, placedIds(after).length];
   const result = {
-    caption: `Last night’s backup restores only ${kept} of the ${placed} orders. Restore to a later time to recover more.`,
+    caption: `Replication copied the mistake, and last night’s backup restores only ${kept} of the ${placed} orders. Restore to a later time.`,
     focus: 'copy',
     code: 'restore',
   };
@@ -32,24 +38,42 @@ function mistakeSteps(passage: ShopPassage): StepDrafts {
   return [
     {
       caption: 'You meant to delete one order, but the statement has no WHERE clause.',
+      phrase: 'A mistaken DELETE goes to every replica',
+      name: 'Mistake',
       at: sent,
+      legs: [sent],
+      motionMs: TRIP_MS,
       focus: 'statement',
       code: 'delete',
     },
     {
       caption: `Within ${lagMs} ms, every replica has deleted all ${mistake.ids.length} orders.`,
+      phrase: 'Each replica applies the DELETE',
+      name: 'Replicate',
       at: logged,
       code: 'replicate',
       focus: 'replica',
     },
     {
       caption: `The shop stays open, and ${ordersText(later.flatMap(({ ids }) => ids))} arrive before you notice.`,
-      at: passage.all('shop.archive').at(-1),
+      ...inserting(passage.slice(logged.index + 1), 'New orders keep arriving'),
+      name: 'New orders',
       code: 'sql.row',
       focus: 'replica',
     },
-    result,
+    { ...result, ...restoring(passage, 'You restore last night’s backup') },
   ];
+}
+
+/** Returns the motion of statements whose rows travel to all replicas at once. */
+function inserting(passage: ShopPassage, phrase: string): Partial<StepDraft> {
+  const commits = passage.all('shop.archive');
+  const legs = commits.map(({ index }) => passage.entries[index - passage.first - 1]);
+  return { phrase, at: commits.at(-1), legs, motionMs: legs.length * TRIP_MS };
+}
+
+function restoring(passage: ShopPassage, phrase: string): Partial<StepDraft> {
+  return { phrase, name: 'Restore', legs: passage.all('shop.restore'), motionMs: TRIP_MS };
 }
 
 function restoreStep(view: ShopView): StepDraft {
@@ -77,7 +101,8 @@ function copySteps(passage: ShopPassage): StepDrafts {
   return [
     {
       caption: `A new transaction inserts ${plural(copied.length, 'row')} from the copy into the running cluster.`,
-      at: passage.end,
+      ...inserting(passage, 'The rows return to the cluster'),
+      name: 'Copy',
       focus: ['statement', 'copy'],
       code: 'copy',
     },
@@ -86,6 +111,7 @@ function copySteps(passage: ShopPassage): StepDrafts {
         lost.length > 0
           ? `The cluster still lacks ${ordersText(lost)}. Drag the marker to a later commit, and try again.`
           : `Every replica has all ${placedIds(after).length} orders: those from before the mistake, and those that arrived after it.`,
+      name: 'Result',
       focus: 'replica',
       code: 'summary',
     },
@@ -98,11 +124,17 @@ export function narrateRepair(passage: ShopPassage): StepDrafts {
   if (passage.entries.length === 0) return [];
   if (passage.action.do !== 'copy')
     return [
-      { caption: `The copy shows the table as of ${log[copy?.until ?? 0]?.time}.`, focus: 'copy' },
+      {
+        caption: `The copy shows the table as of ${log[copy?.until ?? 0]?.time}.`,
+        focus: 'copy',
+        motionMs: 0,
+      },
     ];
   const ids = log.at(-1)?.ids ?? [];
   const changed = capitalize(ids.length > 0 ? ordersText(ids) : 'no order');
-  return [{ caption: `${changed} changed in the cluster.`, focus: 'replica' }];
+  const motion =
+    ids.length > 0 ? inserting(passage, 'The rows return to the cluster') : { motionMs: 0 };
+  return [{ caption: `${changed} changed in the cluster.`, focus: 'replica', ...motion }];
 }
 
 export const SHOP_EVENTS: Descriptions<ShopEvent, ShopView> = {

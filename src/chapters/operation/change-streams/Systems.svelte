@@ -216,6 +216,10 @@ li {
   justify-content: end;
 }
 
+.read {
+  justify-content: center;
+}
+
 svg {
   width: 4.9rem;
   height: 20px;

@@ -31,13 +31,19 @@ function stepAt(passage: SyncPassage, at: Entry): StepDraft | undefined {
   const { type, view } = at.event;
   const next = passage.slice(at.index + 1).entries[0]?.event.type;
   if (type === 'sync.commit' || type === 'sync.cache') return writeStep(passage, at);
-  if (type === 'sync.stream') return passage.stepAt(at, 'consumer', 'Switch');
+  if (type === 'sync.stream')
+    return { caption: passage.describe(at), at, name: 'Switch', focus: 'consumer', isDetail: true };
   if (type === 'sync.restart') return passage.stepAt(at, 'application', 'Restart');
   if (type === 'sync.save' && next !== 'sync.apply') {
     const start = passage.find('sync.read', ({ index }) => index < at.index);
     return {
       caption: `The consumer ${view.down ? 'is still running, and ' : ''}copies ${teaIn(view.cache)} from the change log to the cache.`,
-      ...consuming(passage.slice(start?.index ?? passage.first, at.index + 1), ['sync.apply']),
+      ...consuming(
+        passage.slice(start?.index ?? passage.first, at.index + 1),
+        'A consumer applies the change log',
+        ['sync.apply'],
+      ),
+      at,
       name: 'Apply',
       code: start ? { name: 'read', at: start } : 'summary',
     };
@@ -45,8 +51,8 @@ function stepAt(passage: SyncPassage, at: Entry): StepDraft | undefined {
   if (type !== 'sync.crash' || ARRIVALS.includes(next)) return undefined;
   const caption =
     view.writes?.[1]?.stage === 'lost'
-      ? 'The kill erases the application’s memory, so its write to the cache is never sent.'
-      : 'The kill erases the application’s memory, but no write is waiting there.';
+      ? 'The kill erases the cache’s write from memory.'
+      : 'The kill finds no pending write to erase.';
   return { caption, at, name: 'Kill', focus: 'application' };
 }
 
@@ -72,12 +78,12 @@ function writeStep(passage: SyncPassage, at: Entry): StepDraft {
 /** Returns the motion of the consumer's work. A card travels before each event of these types. */
 function consuming(
   { entries, end }: SyncPassage,
+  phrase: string,
   types: readonly unknown[] = ['sync.apply', 'sync.save'],
 ): Partial<StepDraft> {
   const legs = entries.filter((_, index) => types.includes(entries[index + 1]?.event.type));
   const motionMs = Math.min((2 * legs.length) / types.length, 4) * TRIP_MS;
-  const phrase = motionMs > 0 ? 'The consumer works through the change log' : undefined;
-  return { at: end, legs, motionMs, phrase, focus: 'consumer' };
+  return { at: end, legs, motionMs, phrase: motionMs > 0 ? phrase : undefined, focus: 'consumer' };
 }
 
 function resultOf(passage: SyncPassage): StepDraft {
@@ -108,7 +114,8 @@ export function narrateTrial(passage: SyncPassage<Design>): StepDrafts {
     passage.action.saves === 'after'
       ? 'For each commit, the consumer updates the cache, emails Ann, and then saves its position.'
       : 'For each commit, the consumer saves its position, and then updates the cache and emails Ann.';
-  const work = { caption, ...consuming(passage.slice(passage.first, crash?.index)) };
+  const phrase = `The consumer saves each position ${passage.action.saves === 'after' ? 'last' : 'first'}`;
+  const work = { caption, ...consuming(passage.slice(passage.first, crash?.index), phrase) };
   if (!crash) return [work, { caption: fault ?? success, focus: 'inbox' }];
   const { commit, view } = crash.event;
   const isSaved = view.saved === commit;
@@ -123,7 +130,7 @@ export function narrateTrial(passage: SyncPassage<Design>): StepDrafts {
     },
     {
       caption: `It restarts from its saved position, ${view.saved}, so it ${isSaved ? `skips commit ${commit}` : `receives commit ${commit} again`}.`,
-      ...consuming(passage.slice(crash.index + 1)),
+      ...consuming(passage.slice(crash.index + 1), 'The consumer resumes from its saved position'),
       focus: ['consumer', `commit-${commit}`],
     },
     {

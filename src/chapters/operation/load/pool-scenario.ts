@@ -92,6 +92,11 @@ export const pool = defineScenario<Context<PoolEvent>, PoolAction, PoolState, Po
     const shown = action.trouble === 'idle' ? [1, 2, 3] : [1, action.isFixed ? 5 : 2, 5, 6];
     return entries
       .filter((_, position) => shown.includes(position))
-      .map((at) => ({ at, caption: sentenceOf(at.event), focus: 'connections' }));
+      .map((at) => ({
+        at,
+        caption: sentenceOf(at.event),
+        focus: 'connections',
+        phrase: at === entries[5] ? 'One request after another throws' : undefined,
+      }));
   },
 });

@@ -138,7 +138,10 @@ function project(state: LoadState, { event }: Recorded<LoadEvent>): LoadState {
 /** The share of requests that may be queued or rejected while the servers count as keeping up. */
 const BACKLOG_SHARE_MAX = 0.03;
 
-const done = (caption: string) => ({ caption, focus: 'totals', code: 'summary' });
+/** The time in which half of a run plays, which is slow enough to watch the queue. */
+const HALF_PLAYED_MS = 3000;
+
+const done = (caption: string) => ({ caption, name: 'Result', focus: 'totals', code: 'summary' });
 
 function narrateBurst(
   passage: Passage<LoadAction, LoadState, LoadEvent>,
@@ -155,11 +158,14 @@ function narrateBurst(
   return [
     {
       caption: `Requests arrive at ${action.perSecond} per second, until the burst.`,
+      phrase: `Requests arrive at ${action.perSecond} per second`,
       at: passage.find('load.slice', ({ event }) => event.nowMs >= BURST_MS),
       focus: 'connections',
     },
     {
       caption: `For half a second, requests arrive at ${grouped(perSecond)} per second. Watch the queue during and after the burst.`,
+      phrase: 'The burst comes and goes',
+      motionMs: 1.5 * HALF_PLAYED_MS,
       at: end,
       focus: 'queue',
     },
@@ -179,7 +185,10 @@ function narrate(passage: Passage<LoadAction, LoadState, LoadEvent>): StepDrafts
     return [
       {
         caption: `${arrive}, and the servers keep up.`,
+        phrase: arrive,
+        name: 'Arrive',
         at: end,
+        motionMs: HALF_PLAYED_MS,
         focus: 'connections',
         code: 'arrive',
       },
@@ -189,18 +198,22 @@ function narrate(passage: Passage<LoadAction, LoadState, LoadEvent>): StepDrafts
   const behind = `The servers complete only about ${throughput} per second`;
   const arriving = {
     caption: `${arrive}, whether or not a connection is free.`,
+    phrase: arrive,
+    name: 'Arrive',
+    motionMs: HALF_PLAYED_MS,
     at: first + Math.round((end - first) / 2),
     code: 'arrive',
     focus: 'connections',
   };
+  const queuing = { name: 'Queue', at: end, motionMs: HALF_PLAYED_MS, focus: 'queue' };
   if (refused > 0)
     return [
       arriving,
       {
         caption: `${behind}, so the queue reaches its limit of ${action.queueMax} and rejects the excess.`,
-        at: end,
+        phrase: 'A full queue rejects new requests',
+        ...queuing,
         code: 'reject',
-        focus: 'queue',
       },
       done(
         `The limit cuts the p99 latency to ${p99}. In all, ${answers.length} requests complete and ${refused} are rejected.`,
@@ -210,12 +223,12 @@ function narrate(passage: Passage<LoadAction, LoadState, LoadEvent>): StepDrafts
     arriving,
     {
       caption: `${behind}, so the excess waits in the queue, which keeps growing.`,
-      at: end,
+      phrase: 'The excess waits in the queue',
+      ...queuing,
       code: 'queue',
-      focus: 'queue',
     },
     done(
-      `After two seconds, ${waiting} requests are queued, and the wait has raised the p99 latency to ${p99}.`,
+      `${behind}, so ${waiting} requests are queued, and the wait has raised the p99 latency to ${p99}.`,
     ),
   ];
 }

@@ -48,6 +48,19 @@ const linesOf = (side: 0 | 1, count: number) =>
   rows.slice(0, count).flatMap((lines) => lines[side] ?? []);
 /** The whole runs, against which each side's messages so far are compared. */
 const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))));
+/** The bar of a timeout grows during the leg that sets it. */
+function grownPart(node: number): number {
+  const { before = now, progress = 1 } = player.leg ?? {};
+  const isSet = lanesOf(linesOf(0, before.count - 1)).timeouts.some((one) => one.node === node);
+  return isSet ? 1 : progress;
+}
+/** While the servers wait, time passes at one rate in both runs, up to each run's first message. */
+const waitedX = $derived.by(() => {
+  const { step, after, progress = 0 } = player.between ?? {};
+  if (!after || step?.legs) return undefined;
+  const ends = SIDES.map((side) => lanesOf(linesOf(side, after.count - 1)).nowX);
+  return ends.map((end) => Math.min(end, progress * Math.max(...ends)));
+});
 </script>
 
 {#each SIDES as side (side)}
@@ -87,6 +100,9 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
           d={messages.filter((message) => !other?.messages.includes(message)).join('')}
         />
       </svg>
+      {#if player.cursor < player.length}
+        <i class="now ui-extent" style:left="{waitedX?.[side] ?? nowX}%"></i>
+      {/if}
       {#each timeouts as { node, ms } (node)}
         <span
           class="bar timeout ui-label"
@@ -95,7 +111,7 @@ const whole = $derived(SIDES.map((side) => lanesOf(linesOf(side, rows.length))))
             ? undefined
             : ''}
           style:top="{yOf(node)}%"
-          style:width="{xOfMs(ms)}%"
+          style:width="{xOfMs(ms) * grownPart(node)}%"
         >
           <span class="word">timeout&nbsp;</span>{ms.toFixed(0)} ms
         </span>
@@ -160,6 +176,10 @@ path {
 .differs {
   stroke: var(--c-corrupt);
   stroke-width: 1.5px;
+}
+
+.now {
+  border-inline-start: 2px solid var(--c-current);
 }
 
 .bar {

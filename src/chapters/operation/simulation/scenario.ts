@@ -38,8 +38,9 @@ export interface TwinsState {
 }
 
 export const SEED_MAX = 30;
-/** The time in which the messages of two differing runs play. */
+/** The time in which the messages of two runs play. */
 const RUN_PLAYED_MS = 4000;
+const TIMEOUT_DRAWN_MS = 1200;
 const BEGUN: TwinsState = { count: 1, divergedAt: undefined, leaders: [0, 0] };
 
 const textOf = (line: Line | undefined): string => line?.text ?? 'no more events.';
@@ -116,12 +117,16 @@ function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDra
     return [
       {
         caption: 'Both runs derive every timeout and every message delay from the same seed.',
+        phrase: 'Both runs play from one seed',
+        name: 'Run',
         at: end,
+        motionMs: RUN_PLAYED_MS,
         code: 'timeout',
         focus: 'run',
       },
       {
         caption: `No server reads the real clock. All ${after.count} events are identical, so the two runs have the same event hash.`,
+        name: 'Compare',
         focus: 'hash',
         code: 'loop',
       },
@@ -135,26 +140,41 @@ function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDra
   );
   return [
     {
-      caption: 'Both runs use the same seed, but server C also reads the real clock.',
+      caption:
+        'The seed gives A and B the same timeouts in both runs, but server C will read the real clock.',
+      phrase: 'The seed sets A’s and B’s timeouts',
+      name: 'Seed',
       at: diverged.index,
+      legs: [passage.entries[diverged.index - passage.first - 1]],
+      motionMs: TIMEOUT_DRAWN_MS,
       code: 'clock',
       focus: 'run',
     },
     {
       caption: `Server C’s random election timeout now depends on the real clock, so the runs differ: ${timeouts.join(' against ')}.`,
+      phrase: 'The real clock sets C’s timeout',
+      name: 'Clock',
       at: diverged,
+      legs: [diverged],
+      motionMs: TIMEOUT_DRAWN_MS,
       focus: 'timeout-3',
       code: { name: 'clockTimeout', at: undefined },
     },
     {
       caption: 'The server whose timeout expires first starts an election.',
+      phrase: 'Time runs until a timeout expires',
+      name: 'Wait',
       at: requested,
+      isContinuous: true,
+      motionMs: RUN_PLAYED_MS / 2,
       code: { name: 'election', at: passage.find('twins.begin') },
       focus: 'run',
     },
     {
       caption:
         'From then on, the runs diverge: each colored message has no match in the other run.',
+      phrase: 'The servers exchange messages in both runs',
+      name: 'Run',
       at: end,
       focus: 'run',
       motionMs: RUN_PLAYED_MS,
@@ -163,8 +183,9 @@ function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDra
     {
       caption:
         first === second
-          ? `Both runs elected ${first}, but their event hashes differ. The seed no longer determines every event.`
-          : `The first run elected ${first}, and the second elected ${second}. The seed no longer determines the outcome.`,
+          ? `Both runs elected ${first}, but their event hashes differ. C reads the clock, so the seed no longer determines every event.`
+          : `The first run elected ${first}, and the second elected ${second}. C reads the clock, so the seed no longer determines the outcome.`,
+      name: 'Compare',
       focus: 'leader',
       code: 'summary',
     },
