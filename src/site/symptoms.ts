@@ -56,10 +56,11 @@ const RUNS = {
     ...['crab', 'eel', 'ray', 'tuna', 'crab'].map((key) => ({ do: 'put', key })),
   ),
   staleReplica: after('distribution/replica-lag#replica-lag', ...ASYNCHRONOUS),
-  staleCache: {
-    ...after('operation/change-streams#dual-write', { do: 'change', count: 2 }, { do: 'cut' }),
-    event: 'sync.crash',
-  },
+  staleCache: after(
+    'operation/change-streams#dual-write',
+    { do: 'change', count: 2 },
+    { do: 'cut' },
+  ),
   failover: after('distribution/replica-lag#failover', ...ASYNCHRONOUS),
   powerCut: after(
     'durability/acknowledged-writes#promise',

@@ -1,7 +1,7 @@
 // Presses the objects of the opening figures: each performs its action, or shows its referral.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { CHANGE, CRASH } from '../../../src/chapters/operation/change-streams/scenario.ts';
+import { CHANGE_TWICE, KILL } from '../../../src/chapters/operation/change-streams/scenario.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { REFERRALS } from '../../../src/site/referrals.ts';
 import {
@@ -64,8 +64,8 @@ const ACTIONS: readonly (readonly [string, string, object])[] = [
   ['distribution/ranges', '.tile:has-text("hen")', { do: 'read', key: 'hen' }],
   ['sql/indexes', '.cells > :nth-child(2)', { do: 'choose', customer: 15 }],
   ['sql/migrations', '[data-part="order-6 read"]', { do: 'race', id: 6 }],
-  ['operation/change-streams', '[data-part="application"]', CRASH],
-  ['operation/change-streams', '[data-part="database-pot"]', { ...CHANGE, product: 'pot' }],
+  ['operation/change-streams', '[data-part="application"]', KILL],
+  ['operation/change-streams', '[data-part="database-tea"]', CHANGE_TWICE],
   ['sql/migrations', '[data-part="order-8"]', { do: 'update', id: 8 }],
 ];
 

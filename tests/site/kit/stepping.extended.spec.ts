@@ -289,7 +289,8 @@ test('a full figure says so, and a disabled action explains itself', { tag: '@ph
   const { state } = resultOfRun(dualWrite, [{ do: 'stream' }]);
   const reason = dualWrite.buttons(state).find(({ action }) => action.do === 'stream')?.unavailable;
   await expect(captionOf(figure)).toHaveText(reason!);
-  for (let presses = 0; presses < 4; presses++) {
+  // Each of the four prices takes a change and a kill.
+  for (let presses = 0; presses < 8; presses++) {
     await figure.locator('[data-primary]').click();
     await toTheEnd(figure);
   }

@@ -48,7 +48,7 @@ test('every link opens on the cause', { tags: 'extended' }, async () => {
       "duplicate in transactions/races: Both checks ran before either commit, so 2 users are now named crab.",
       "oldSnapshot in transactions/mvcc: A new reader sees crab at $11. The reader at 4 ignores write 5, which came after it started, so its result does not change.",
       "staleReplica in distribution/replica-lag: Ann sees Oslo, although she just saved Rome. Record 2 is still on its way to C.",
-      "staleCache in operation/change-streams: The application crashes before its second write, the one to the cache.",
+      "staleCache in operation/change-streams: The application restarts with no record of the missing write. Customers see $12 and pay $14, and waiting will not fix it.",
       "failover in distribution/replica-lag: Ann reloads from B, and sees Oslo again. B never received record 2, so an acknowledged write is lost.",
       "powerCut in durability/acknowledged-writes: Order 2 was acknowledged and then lost: with sync normal, the store acknowledges a write without waiting for the disk.",
       "badDelete in operation/backups: Last night’s backup restores only 3 of the 8 orders. Restore to a later time to recover more.",

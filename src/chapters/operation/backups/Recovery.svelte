@@ -22,15 +22,12 @@ const { statement, replicas, log, copy, mistake } = $derived(player.state);
 const countOf = ({ length }: readonly Order[]) =>
   choices ? plural(length, 'order') : `${length} of ${placedIds(player.state).length} orders`;
 const before = $derived(player.leg?.before);
-const sourceOf = (id: number) =>
-  choices ? 'copy' : player.state.isRepaired ? `copy-${id}` : 'statement';
-const trips = $derived(before ? tripsBetween(before, player.state, sourceOf) : []);
+const trips = $derived(before ? tripsBetween(before, player.state) : []);
 const classOf = (name: string) => ({ flight: trips.some(({ part }) => part === name) });
-const note = $derived.by(() => {
-  if (!copy) return 'none yet';
-  const isRestoring = before && before.copy !== copy;
-  return `as of ${log[copy.until]?.time}${isRestoring ? '' : `: ${countOf(copy.orders)}`}`;
-});
+const restored = $derived((before ?? player.state).copy);
+const note = $derived(
+  restored ? `as of ${log[restored.until]?.time}: ${countOf(restored.orders)}` : 'none yet',
+);
 </script>
 
 {#snippet cards(orders: readonly Order[], label: string, holder: number | string)}
@@ -43,7 +40,7 @@ const note = $derived.by(() => {
           ...(choices && status && { value: status }),
           record: status ? 'durable' : 'lost',
         }}
-        part="order-{id} {holder}-{id}"
+        part="{holder}-{id}"
         class={classOf(`${holder}-${id}`)}
       />
     {/each}

@@ -57,7 +57,7 @@ function actions(player: ShopPlayer) {
         {const orders = $derived(player.state.copy?.orders ?? [])}
         {const ids = $derived(orders.map(({ id }) => id))}
         {#each orders as { id, status } (id)}
-          <label class="ui-cell entry-card" style:--hue={hueOf(`#${id}`)}>
+          <label class="ui-cell entry-card" data-part="copy-{id}" style:--hue={hueOf(`#${id}`)}>
             <b>
               <input
                 type="checkbox"

@@ -15,10 +15,7 @@ const TRIP_MS = 2000;
 export function narrateRecovery(passage: ShopPassage): StepDrafts {
   if (passage.action.do === 'mistake') return mistakeSteps(passage);
   if (passage.entries.length === 0) return [];
-  if (passage.action.do === 'copy') return copySteps(passage);
-  return [
-    { ...restoreStep(passage.after), ...restoring(passage, 'The restore replays the archive') },
-  ];
+  return [passage.action.do === 'restore' ? restoreStep(passage) : copyStep(passage)];
 }
 
 function mistakeSteps(passage: ShopPassage): StepDrafts {
@@ -26,12 +23,11 @@ function mistakeSteps(passage: ShopPassage): StepDrafts {
   const [sent, logged] = [passage.find('shop.statement'), passage.find('shop.archive')];
   const [kept, placed] = [after.copy?.orders.length, placedIds(after).length];
   const result = {
+    ...restoreStep(passage),
     caption: `Replication copied the mistake, and last night’s backup restores only ${kept} of the ${placed} orders. Restore to a later time.`,
-    focus: 'copy',
-    code: 'restore',
   };
   // A second press skips to the end of the first, and must not replace its result.
-  if (!sent || !logged) return after.copy?.until === 0 ? [result] : [];
+  if (!sent || !logged) return after.copy?.until === 0 ? [{ ...result, phrase: undefined }] : [];
   const applied = passage.all('shop.apply').findLast(({ index }) => index < logged.index);
   const lagMs = Math.ceil((applied?.event.timeMs ?? 0) - sent.event.timeMs);
   const [mistake, ...later] = after.log.slice(after.mistake) as [ArchiveEntry, ...ArchiveEntry[]];
@@ -61,7 +57,7 @@ function mistakeSteps(passage: ShopPassage): StepDrafts {
       code: 'sql.row',
       focus: 'replica',
     },
-    { ...result, ...restoring(passage, 'You restore last night’s backup') },
+    result,
   ];
 }
 
@@ -72,11 +68,8 @@ function inserting(passage: ShopPassage, phrase: string): Partial<StepDraft> {
   return { phrase, at: commits.at(-1), legs, motionMs: legs.length * TRIP_MS };
 }
 
-function restoring(passage: ShopPassage, phrase: string): Partial<StepDraft> {
-  return { phrase, name: 'Restore', legs: passage.all('shop.restore'), motionMs: TRIP_MS };
-}
-
-function restoreStep(view: ShopView): StepDraft {
+function restoreStep(passage: ShopPassage): StepDraft {
+  const view = passage.after;
   const { log, mistake = log.length, copy } = view;
   const { until = 0, orders = [] } = copy ?? {};
   const has = `the copy has ${orders.length} of the ${placedIds(view).length} orders`;
@@ -91,45 +84,33 @@ function restoreStep(view: ShopView): StepDraft {
     caption = `At the last good moment, the copy has every deleted order, but lacks ${ordersText(lost)}. Copy its rows back into the cluster.`;
     code = 'lastGood';
   }
-  return { caption, focus: 'copy', code };
+  const phrase = until > 0 ? 'The restore replays the archive' : 'You restore last night’s backup';
+  const legs = passage.all('shop.restore');
+  return { caption, phrase, name: 'Restore', legs, motionMs: TRIP_MS, focus: 'copy', code };
 }
 
-function copySteps(passage: ShopPassage): StepDrafts {
+function copyStep(passage: ShopPassage): StepDraft {
   const { after } = passage;
-  const copied = after.log.at(-1)?.ids ?? [];
+  const copied = plural(after.log.at(-1)?.ids.length ?? 0, 'row');
   const lost = lostFrom(after, after.replicas[0]);
-  return [
-    {
-      caption: `A new transaction inserts ${plural(copied.length, 'row')} from the copy into the running cluster.`,
-      ...inserting(passage, 'The rows return to the cluster'),
-      name: 'Copy',
-      focus: ['statement', 'copy'],
-      code: 'copy',
-    },
-    {
-      caption:
-        lost.length > 0
-          ? `The cluster still lacks ${ordersText(lost)}. Drag the marker to a later commit, and try again.`
-          : `Every replica has all ${placedIds(after).length} orders: those from before the mistake, and those that arrived after it.`,
-      name: 'Result',
-      focus: 'replica',
-      code: 'summary',
-    },
-  ];
+  return {
+    caption:
+      lost.length > 0
+        ? `The cluster still lacks ${ordersText(lost)}. Drag the marker to a later commit, and try again.`
+        : `Every replica has all ${placedIds(after).length} orders: those from before the mistake, and those that arrived after it.`,
+    ...inserting(passage, `A new transaction inserts ${copied}`),
+    name: 'Copy',
+    focus: 'replica',
+    code: 'copy',
+  };
 }
 
 /** The exercise reports what happens, and leaves the conclusions to the reader. */
 export function narrateRepair(passage: ShopPassage): StepDrafts {
   const { log, copy } = passage.after;
   if (passage.entries.length === 0) return [];
-  if (passage.action.do !== 'copy')
-    return [
-      {
-        caption: `The copy shows the table as of ${log[copy?.until ?? 0]?.time}.`,
-        focus: 'copy',
-        motionMs: 0,
-      },
-    ];
+  const caption = `The copy shows the table as of ${log[copy?.until ?? 0]?.time}.`;
+  if (passage.action.do !== 'copy') return [{ caption, focus: 'copy', motionMs: 0 }];
   const ids = log.at(-1)?.ids ?? [];
   const changed = capitalize(ids.length > 0 ? ordersText(ids) : 'no order');
   const motion =

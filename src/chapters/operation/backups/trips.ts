@@ -3,12 +3,7 @@
 import type { Trip } from '../../../kit/draw/travel.svelte.ts';
 import { changedIds, type ShopView } from './view.ts';
 
-/** @param source returns the place from which an order comes to the replicas */
-export function tripsBetween(
-  before: ShopView,
-  now: ShopView,
-  source: (id: number) => string,
-): Trip[] {
+export function tripsBetween(before: ShopView, now: ShopView): Trip[] {
   const { replicas, copy, log } = now;
   if (copy && copy !== before.copy)
     return copy.orders.map(({ id }, nth, { length }) => ({
@@ -21,6 +16,6 @@ export function tripsBetween(
   return replicas.flatMap((orders, index) =>
     changedIds(before.replicas[index] ?? [], orders)
       .filter((id) => orders.some((order) => order.id === id))
-      .map((id) => ({ part: `${index}-${id}`, from: source(id) })),
+      .map((id) => ({ part: `${index}-${id}`, from: now.isRepaired ? `copy-${id}` : 'statement' })),
   );
 }

@@ -58,9 +58,7 @@ const progress = $derived.by(() => {
   {const description = `Kill the ${part}`}
   <div class={{ hidden: !onselect && !view.isStreaming }} style:grid-area={part}>
     <Server node={FIRST_CLIENT} {name} {part} {isDown} isKilled={isDown} {onselect} {description}>
-      <p class="line ui-row">
-        {#if onselect}In memory{:else}saved position <b data-part="position">{view.saved}</b>{/if}
-      </p>
+      <p class="line">{onselect ? 'In memory' : `saved position: ${view.saved}`}</p>
     </Server>
   </div>
 {/snippet}
@@ -127,7 +125,7 @@ const progress = $derived.by(() => {
   {#each flights as { text, route }}
     {const position = $derived(progress * (route.length - 1))}
     {const hop = $derived(Math.floor(position))}
-    {const trip = $derived({ from: route[hop], to: route[hop + 1], resizes: true })}
+    {const trip = $derived({ from: route[hop], to: route[hop + 1] })}
     <Card entry={{ key: text }} {@attach travel(() => position - hop, trip)} />
   {/each}
 </div>
@@ -190,11 +188,6 @@ li {
 .line {
   padding-inline: var(--space-1);
   line-height: 1.25rem;
-}
-
-[data-part='position'] {
-  width: 1.25rem;
-  text-align: center;
 }
 
 .price {

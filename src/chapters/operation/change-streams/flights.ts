@@ -18,12 +18,11 @@ export function flightsAt(entries: readonly { event: SyncEvent }[], cursor: numb
   }
   const sent = last?.view.writes?.find(({ stage }) => stage === 'sent');
   if (sent) return [{ text: dollarsText(sent.price), route: [`for-${sent.to}`, `${sent.to}-tea`] }];
-  const start = `below-${next?.commit}`;
-  if (next?.type === 'sync.save') return [{ text: `${next.commit}`, route: [start, 'position'] }];
   if (next?.type !== 'sync.apply') return [];
   // The prices of one commit are applied in consecutive events.
   const first = entries.slice(0, cursor).findLastIndex(({ event }) => event.type !== next.type) + 1;
   const price = next.view.log[next.commit - 1]?.[cursor - first] as Price;
+  const start = `below-${next.commit}`;
   if (next.view.writes)
     return [{ text: dollarsText(price), route: [start, 'out-cache', 'cache-tea'] }];
   return ['inbox', 'cache'].map((to) => ({

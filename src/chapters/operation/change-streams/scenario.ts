@@ -8,17 +8,9 @@ import {
   defineScenario,
   type Scenario,
 } from '../../../kit/play/scenario.ts';
-import { narrateTrial, narrateWrites, SYNC_EVENTS } from './story.ts';
+import { isUnfinished, narrateTrial, narrateWrites, SYNC_EVENTS } from './story.ts';
 import { type Commits, firstFailure, runTrial, SALE } from './trials.ts';
-import {
-  type Design,
-  isUnfinished,
-  KEYS,
-  type SyncEvent,
-  type SyncView,
-  SyncWorld,
-  staleIn,
-} from './world.ts';
+import { type Design, KEYS, type SyncEvent, type SyncView, SyncWorld, staleIn } from './world.ts';
 
 export type WriteAction =
   | { readonly do: 'change'; readonly count: number }

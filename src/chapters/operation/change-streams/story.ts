@@ -5,7 +5,7 @@ import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { faultIn } from './trials.ts';
-import { type Design, isUnfinished, type SyncEvent, type SyncView, staleIn } from './world.ts';
+import { type Design, type SyncEvent, type SyncView, staleIn } from './world.ts';
 
 type SyncPassage<A = unknown> = Passage<A, SyncView, SyncEvent>;
 type Entry = Recorded<SyncEvent>;
@@ -16,13 +16,16 @@ const ARRIVALS: readonly unknown[] = ['sync.commit', 'sync.cache', 'sync.apply']
 
 const teaIn = (prices: SyncView['cache']): string => `$${new Map(prices).get('tea')}`;
 
+/** Reports whether a committed price is still on its way to the cache. */
+export const isUnfinished = ({ writes, isStreaming, saved, log }: SyncView): boolean =>
+  isStreaming ? saved < log.length : writes?.[1]?.stage === 'pending';
+
 export function narrateWrites(passage: SyncPassage): StepDrafts {
   const steps = passage.entries.flatMap((at) => stepAt(passage, at) ?? []);
   const last = passage.entries.at(-1);
-  if (!last) return [];
   // A kill can end an action between two steps.
-  if (steps.at(-1)?.at !== last)
-    return [...steps, { caption: passage.describe(last), code: 'summary', motionMs: 0 }];
+  if (steps.at(-1)?.at !== last || !last)
+    return [...steps, last && { caption: passage.describe(last), code: 'summary', motionMs: 0 }];
   return [...steps.slice(0, -1), { ...steps.at(-1), ...resultOf(passage) }];
 }
 
@@ -36,13 +39,10 @@ function stepAt(passage: SyncPassage, at: Entry): StepDraft | undefined {
   if (type === 'sync.restart') return passage.stepAt(at, 'application', 'Restart');
   if (type === 'sync.save' && next !== 'sync.apply') {
     const start = passage.find('sync.read', ({ index }) => index < at.index);
+    const work = passage.slice(start?.index ?? passage.first, at.index + 1);
     return {
       caption: `The consumer ${view.down ? 'is still running, and ' : ''}copies ${teaIn(view.cache)} from the change log to the cache.`,
-      ...consuming(
-        passage.slice(start?.index ?? passage.first, at.index + 1),
-        'A consumer applies the change log',
-        ['sync.apply'],
-      ),
+      ...consuming(work, 'A consumer applies the change log'),
       at,
       name: 'Apply',
       code: start ? { name: 'read', at: start } : 'summary',
@@ -75,15 +75,11 @@ function writeStep(passage: SyncPassage, at: Entry): StepDraft {
   };
 }
 
-/** Returns the motion of the consumer's work. A card travels before each event of these types. */
-function consuming(
-  { entries, end }: SyncPassage,
-  phrase: string,
-  types: readonly unknown[] = ['sync.apply', 'sync.save'],
-): Partial<StepDraft> {
-  const legs = entries.filter((_, index) => types.includes(entries[index + 1]?.event.type));
-  const motionMs = Math.min((2 * legs.length) / types.length, 4) * TRIP_MS;
-  return { at: end, legs, motionMs, phrase: motionMs > 0 ? phrase : undefined, focus: 'consumer' };
+/** Returns the motion of the consumer's work, in which a card travels before each write. */
+function consuming({ entries, end }: SyncPassage, phrase: string): Partial<StepDraft> {
+  const legs = entries.filter((_, index) => entries[index + 1]?.event.type === 'sync.apply');
+  const motionMs = Math.min(legs.length, 3) * 1.5 * TRIP_MS;
+  return { at: end, legs, motionMs, phrase: legs[0] && phrase, focus: 'consumer' };
 }
 
 function resultOf(passage: SyncPassage): StepDraft {

@@ -242,10 +242,6 @@ function pricesOf({ writes }: LoggedCommit): Price[] {
 export const priceText = ([product, dollars]: Price): string => `${product} $${dollars}`;
 export const dollarsText = ([, dollars]: Price): string => `$${dollars}`;
 
-/** Reports whether a committed price is still on its way to the cache. */
-export const isUnfinished = ({ writes, isStreaming, saved, log }: SyncView): boolean =>
-  isStreaming ? saved < log.length : writes?.[1]?.stage === 'pending';
-
 /** Returns the prices that the cache has wrong. */
 export function staleIn({ cache, database }: SyncView): Price[] {
   return cache.filter(([, dollars], row) => dollars !== database[row]?.[1]);

@@ -183,8 +183,8 @@ function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDra
     {
       caption:
         first === second
-          ? `Both runs elected ${first}, but their event hashes differ. C reads the clock, so the seed no longer determines every event.`
-          : `The first run elected ${first}, and the second elected ${second}. C reads the clock, so the seed no longer determines the outcome.`,
+          ? `Both runs elected ${first}, but their event hashes differ. With a real clock, the seed no longer determines every event.`
+          : `The first run elected ${first}, and the second elected ${second}. With a real clock, the seed no longer determines the outcome.`,
       name: 'Compare',
       focus: 'leader',
       code: 'summary',

@@ -1,9 +1,16 @@
-// A consumer that repairs a missed write, and then survives another crash.
+// A consumer that repairs a missed write, and kills while each kind of card is in flight.
 
 import {
   CHANGE,
-  CRASH,
+  CHANGE_TWICE,
+  FINISH,
+  KILL,
   STREAM,
 } from '../../../../src/chapters/operation/change-streams/scenario.ts';
 
-export default () => [[CRASH, CHANGE, STREAM, CRASH]];
+const killAfter = (after: number) => ({ ...KILL, after });
+
+export default () => [
+  [CHANGE_TWICE, KILL, STREAM, CHANGE, KILL, CHANGE, FINISH],
+  [CHANGE_TWICE, killAfter(1), CHANGE, FINISH, killAfter(1), STREAM, killAfter(2)],
+];

@@ -7,6 +7,7 @@ import {
   MISTAKE,
   restore,
 } from '../../../../src/chapters/operation/backups/scenario.ts';
+import { tripsBetween } from '../../../../src/chapters/operation/backups/trips.ts';
 import type { ShopAction } from '../../../../src/chapters/operation/backups/world.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
@@ -72,4 +73,17 @@ test('a second DELETE leaves the advice of the first on display', () => {
   const last = (...actions: ShopAction[]) =>
     sentencesAfter(badDelete, (player) => player.actInstead(actions)).at(-1);
   expect(last(MISTAKE, MISTAKE)).toBe(last(MISTAKE));
+});
+
+test('a row travels from the commit that wrote it to the copy, and from there to each replica', () => {
+  const [damaged, restored] = [stateAfter(MISTAKE), stateAfter(MISTAKE, restore(3))];
+  expect(tripsBetween(damaged, restored).map(({ from }) => from)).toEqual(
+    [0, 0, 0, 1, 2, 3].map((index) => `entry-${index}`),
+  );
+  const repaired = { ...stateAfter(MISTAKE, restore(3), COPY), copy: restored.copy };
+  expect(tripsBetween(restored, repaired)).toEqual(
+    [0, 1, 2].flatMap((replica) =>
+      [1, 2, 3, 4, 5, 6].map((id) => ({ part: `${replica}-${id}`, from: `copy-${id}` })),
+    ),
+  );
 });

@@ -1,4 +1,4 @@
-// The first frame of a sentence shows what the sentence describes.
+// A step shows what its captions describe.
 
 import { expect, test } from 'vitest';
 import { load } from '../../../../src/chapters/operation/load/scenario.ts';
@@ -15,7 +15,7 @@ test('operation/load: the queue has formed when the servers are said to fall beh
   expect(stateUnder(frames, 2).waiting).toBeGreaterThan(50);
 });
 
-test('operation/simulation: the election has begun when it is described', () => {
+test('operation/simulation: the wait ends with the first message of the election', () => {
   const clocks = divergentClocks(twins.seed, 0);
   let firstSend = 0;
   const frames = framesOf(twins, (player) => {
@@ -24,8 +24,8 @@ test('operation/simulation: the election has begun when it is described', () => 
       ({ event }) => event.type === 'twins.event' && event.lines[0]?.event.type === 'net.send',
     );
   });
-  expect(stateUnder(frames, 3).count).toBeGreaterThan(firstSend);
+  expect(frames.findLast(({ step }) => step === 3)?.state.count).toBe(firstSend + 1);
   expect(frames[0]?.sentence).toMatchInlineSnapshot(
-    `"Both runs use the same seed, but server C also reads the real clock."`,
+    `"The seed gives A and B the same timeouts in both runs, but server C will read the real clock."`,
   );
 });

@@ -81,8 +81,11 @@ test('operation/change-streams: a crash leaves a stale price, which the change s
   await page.goto('operation/change-streams/');
   const figure = await startFigure(page, 'dual-write');
   const stale = figure.getByText('stale', { exact: true });
-  await figure.getByRole('button', { name: 'Change a price and crash' }).click();
-  await toTheEnd(figure);
+  for (const name of ['Change the price twice', 'Kill the application']) {
+    await figure.getByRole('group', { name: 'Actions' }).getByRole('button', { name }).click();
+    await toTheEnd(figure);
+  }
+  await expect(figure.getByText('never sent')).toBeVisible();
   await expect(stale).toHaveCount(1);
   await figure.getByRole('button', { name: 'Use a change stream' }).click();
   await toTheEnd(figure);

@@ -3,11 +3,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { memoryFiles, open } from '../../../../engine/index.ts';
+import { flightsAt } from '../../../../src/chapters/operation/change-streams/flights.ts';
 import {
   CHANGE,
-  CRASH,
+  CHANGE_TWICE,
   dualWrite,
   emails,
+  FINISH,
+  KILL,
   redelivery,
   STREAM,
   trialWith,
@@ -21,25 +24,73 @@ import {
 } from '../../../../src/chapters/operation/change-streams/world.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
-import { scriptOf } from '../../../../src/kit/play/history.ts';
+import { actionsAt, scriptOf } from '../../../../src/kit/play/history.ts';
 import { sentencesAfter } from '../sentences.ts';
 
 const staleAfter = (...actions: WriteAction[]) =>
   staleIn(resultOfRun(dualWrite, actions).state).map(priceText);
 
-test('a crash leaves a stale price, which later writes do not correct', () => {
-  expect(staleAfter(CHANGE)).toEqual([]);
-  expect(staleAfter(CRASH, ...Array(8).fill(CHANGE))).toEqual(['tea $10']);
-  expect(sentencesAfter(dualWrite, (player) => player.act(CRASH)).at(-1)).toMatch(/\$10.*\$14/);
+const historyOf = (actions: readonly WriteAction[]) => ({ ...scriptOf(dualWrite), actions });
+
+test('a kill between the writes leaves a stale price, until another write replaces it', () => {
+  expect(staleAfter(CHANGE_TWICE, FINISH)).toEqual([]);
+  expect(staleAfter(CHANGE_TWICE, KILL, FINISH, KILL)).toEqual(['tea $12']);
+  expect(staleAfter(CHANGE_TWICE, KILL, CHANGE, FINISH)).toEqual([]);
 });
 
-test('the change stream repairs the cache, and keeps it correct through later crashes', () => {
-  expect(staleAfter(CRASH, CRASH, STREAM)).toEqual([]);
-  expect(staleAfter(STREAM, CRASH, CHANGE, CRASH)).toEqual([]);
-  checkRewind(dualWrite, {
-    ...scriptOf(dualWrite),
-    actions: [CRASH, CHANGE, STREAM, CRASH, CHANGE],
-  });
+test('the change stream repairs the cache, and keeps it correct through later kills', () => {
+  expect(staleAfter(CHANGE, KILL, CHANGE, KILL, STREAM)).toEqual([]);
+  expect(staleAfter(STREAM, CHANGE, KILL, CHANGE, CHANGE, KILL)).toEqual([]);
+});
+
+test('the suggested presses show the stale price, its repair and a harmless kill', () => {
+  const actions: WriteAction[] = [];
+  while (actions.length < 5) {
+    const buttons = dualWrite.buttons(resultOfRun(dualWrite, actions).state);
+    actions.push(buttons.find((one) => one.isSuggested && !one.unavailable)!.action);
+  }
+  expect(actions).toEqual([CHANGE_TWICE, KILL, STREAM, CHANGE, KILL]);
+});
+
+test.each([
+  ['dual writes', [CHANGE_TWICE, FINISH, CHANGE, KILL, CHANGE, FINISH]],
+  ['a change stream', [CHANGE_TWICE, KILL, STREAM, CHANGE, CHANGE, FINISH]],
+  ['a stream that starts between the writes', [CHANGE_TWICE, STREAM]],
+])('with %s, a kill at any event keeps what was sent, and loses the rest', { tags: 'extended' }, (_, actions) => {
+  const whole = checkRewind(dualWrite, historyOf(actions));
+  for (let cursor = 0; cursor <= whole.entries.length; cursor++) {
+    const drawn = whole.entries[cursor - 1]?.event.view ?? dualWrite.initial;
+    if (drawn.down) continue;
+    const killed = actionsAt(whole, cursor, KILL);
+    const { entries } = checkRewind(dualWrite, historyOf(killed));
+    const held = entries.at(-1)!.event.view;
+    const teaOf = (store: 'database' | 'cache') =>
+      drawn.writes?.find(({ to, stage }) => to === store && stage === 'sent')?.price[1] ??
+      new Map(drawn[store]).get('tea');
+    const [paid, seen] = [teaOf('database'), teaOf(drawn.isStreaming ? 'database' : 'cache')];
+    expect([held.database.at(-1), held.cache.at(-1)]).toEqual([
+      ['tea', paid],
+      ['tea', seen],
+    ]);
+    expect(held.log.at(-1)?.[0]?.[1] ?? '10').toBe(paid);
+    const said = sentencesAfter(dualWrite, (player) => player.actInstead(killed));
+    expect(said.at(-1)).toContain(
+      paid === seen ? 'the cache matches the database' : `see $${seen} and pay $${paid}`,
+    );
+    // A card that is in flight continues on its route.
+    const [flight] = flightsAt(whole.entries, cursor);
+    if (flight && flight.text !== 'OK' && whole.entries[cursor - 1]?.event.type !== 'sync.apply')
+      expect(flightsAt(entries, cursor + 1)).toEqual([flight]);
+  }
+});
+
+test('each card of a trial carries the price that the cache then has', () => {
+  const { entries } = resultOfRun(emails, [trialWith('after', 'position and product')]);
+  const applied = entries.filter(({ event }) => event.type === 'sync.apply');
+  const carried = applied.map(({ index }) => flightsAt(entries, index)[0]?.text);
+  expect(carried).toEqual(['tea $8', 'mug $12', 'mug $12', 'tea $9', 'tea $8']);
+  for (const [nth, { event }] of applied.entries())
+    expect(event.view.cache.map(priceText)).toContain(carried[nth]);
 });
 
 test.each([

@@ -110,11 +110,11 @@ test('the real clock leads to two runs with different leaders', () => {
     sentencesAfter(twins, (player) => player.actInstead([{ do: 'run', clocks }])),
   ).toMatchInlineSnapshot(`
     [
-      "Both runs use the same seed, but server C also reads the real clock.",
+      "The seed gives A and B the same timeouts in both runs, but server C will read the real clock.",
       "Server C’s random election timeout now depends on the real clock, so the runs differ: 226 ms against 155 ms.",
       "The server whose timeout expires first starts an election.",
       "From then on, the runs diverge: each colored message has no match in the other run.",
-      "The first run elected A, and the second elected C. The seed no longer determines the outcome.",
+      "The first run elected A, and the second elected C. With a real clock, the seed no longer determines the outcome.",
     ]
   `);
 });
