@@ -118,9 +118,10 @@ const note = $derived(
   color: var(--on-solid);
 }
 
-/* The color of a card that is folded into a dot. */
-.recovery :global(.flight) {
+/* A card that is folded into a dot. */
+.recovery :global([data-folded]) {
   --m: var(--edge, var(--c-corrupt));
+  clip-path: circle(4px);
 }
 
 .copy {

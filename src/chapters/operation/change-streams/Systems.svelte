@@ -30,6 +30,8 @@ const progress = $derived.by(() => {
   const start = player.entry?.event.type === 'sync.crash' ? offset / 100 : 0;
   return start + (1 - start) * (player.leg?.progress ?? 0);
 });
+/** A card that is about to land replaces the old price, instead of covering it. */
+const landing = $derived(flights.find(({ route }) => (1 - progress) * (route.length - 1) < 0.45));
 </script>
 
 {#snippet arrow(area: string, label: string, isShown = true)}
@@ -58,12 +60,15 @@ const progress = $derived.by(() => {
   {const description = `Kill the ${part}`}
   <div class={{ hidden: !onselect && !view.isStreaming }} style:grid-area={part}>
     <Server node={FIRST_CLIENT} {name} {part} {isDown} isKilled={isDown} {onselect} {description}>
-      <p class="line">{onselect ? 'In memory' : `saved position: ${view.saved}`}</p>
+      <p class="line">
+        {onselect ? 'In memory' : `${isTrial ? 'saved ' : ''}position: ${view.saved}`}
+      </p>
     </Server>
   </div>
 {/snippet}
 
 {#snippet prices(part: 'database' | 'cache', name: string, use: string)}
+  {const style = $derived(landing?.route.includes(`${part}-tea`) ? 'opacity: 0' : '')}
   <div style:grid-area={part}>
     <Table {name} {part}>
       {#each view[part].filter(([product]) => isTrial || product === 'tea') as row (row[0])}
@@ -71,7 +76,7 @@ const progress = $derived.by(() => {
         {const action = $derived(onkill && JSON.stringify(player.buttons[1]?.action))}
         <p class={['line ui-spread', { fault: isStale, price: !isTrial }]} data-action={action}>
           <span>{isTrial ? priceText(row) : use} <b>{isStale ? 'stale' : ''}</b></span>
-          {#if !isTrial}<Card entry={{ key: dollarsText(row) }} part="{part}-tea" />{/if}
+          {#if !isTrial}<Card entry={{ key: dollarsText(row) }} part="{part}-tea" {style} />{/if}
         </p>
       {/each}
     </Table>

@@ -3,12 +3,8 @@
 import { type Breakpoints, labeled, plain } from '../../../kit/code/breakpoint.ts';
 
 const path = 'src/chapters/operation/change-streams/world.ts';
-const WRITE = {
-  path,
-  symbol: 'SyncWorld.#deliver',
-  line: 'store.write(',
-  values: [plain('store', 'write.to'), plain('price', 'priceText(write.price)')],
-};
+const PRICE = plain('price', 'priceText(price)');
+const WRITE = { path, symbol: 'SyncWorld.#deliver', line: 'store.write(', values: [PRICE] };
 
 export default {
   read: {
@@ -26,7 +22,7 @@ export default {
     path,
     symbol: 'SyncWorld.consume',
     line: 'this.#cache.write(',
-    values: [labeled('commit', 'number'), plain('price', 'priceText(price)')],
+    values: [labeled('commit', 'number'), PRICE],
   },
   'sync.crash': 'No code runs. The application stops, and neither store is told.',
   'sync.restart': 'No code runs. The application starts with an empty memory.',

@@ -61,12 +61,12 @@ function writeStep(passage: SyncPassage, at: Entry): StepDraft {
   const sent = passage.slice(passage.first, at.index).entries.at(-1);
   const store = type === 'sync.commit' ? 'database' : 'cache';
   const trip = `${teaIn(view[store])} to the ${store}`;
-  const nth = view.isStreaming ? 'only' : store === 'database' ? 'first' : 'second';
   const effect = store === 'cache' ? 'so both systems agree' : `which logs it as commit ${commit}`;
+  const subject = store === 'cache' ? 'The second write' : 'A new price';
   const legs = view.down ? [sent] : [sent, at];
   return {
-    caption: `${view.down ? 'Before it died, the application sent' : `The ${nth} write takes`} ${trip}, ${effect}.`,
-    phrase: view.down ? 'The write in flight still travels' : `The ${nth} write: ${trip}`,
+    caption: `${view.down ? 'Before it died, the application sent' : 'The application writes'} ${trip}, ${effect}.`,
+    phrase: view.down ? 'The write in flight still travels' : `${subject}: ${trip}`,
     name: store === 'cache' ? 'Write' : 'Commit',
     at,
     legs,
@@ -88,10 +88,11 @@ function resultOf(passage: SyncPassage): StepDraft {
   if (isUnfinished(after))
     return {
       caption: after.isStreaming
-        ? `Paused: the cache lacks ${paid}, but the change log has it. Now kill the application.`
-        : `Paused between the writes: the database has ${paid}, but the cache’s write is only in memory. Now kill the application.`,
+        ? `Paused after the commit of ${paid}: the cache lacks that price, but the change log has it. Now kill the application.`
+        : `Paused between the writes of ${paid}: the database has it, but the cache’s write is only in memory. Now kill the application.`,
     };
-  const start = passage.find('sync.crash') ? 'Despite the kill, the' : 'The';
+  const design = after.isStreaming ? 'The application writes once, and the' : 'The';
+  const start = passage.find('sync.crash') ? 'Despite the kill, the' : design;
   const reason = after.isStreaming
     ? 'the consumer gets every commit from the log'
     : 'no write was lost';

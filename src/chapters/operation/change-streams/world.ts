@@ -168,10 +168,11 @@ export class SyncWorld {
       this.emit('send');
     }
     if (write.stage !== 'sent') return;
-    const store = write.to === 'database' ? this.#database : this.#cache;
-    store.write(batchOf([write.price]));
+    const { to, price } = write;
+    const store = to === 'database' ? this.#database : this.#cache;
+    store.write(batchOf([price]));
     write.stage = 'done';
-    this.emit(write.to === 'database' ? 'commit' : 'cache');
+    this.emit(to === 'database' ? 'commit' : 'cache');
   }
 
   /** Handles the commits after the saved position, and yields at each point where it can crash. */

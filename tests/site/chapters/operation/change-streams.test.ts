@@ -56,33 +56,37 @@ test.each([
   ['dual writes', [CHANGE_TWICE, FINISH, CHANGE, KILL, CHANGE, FINISH]],
   ['a change stream', [CHANGE_TWICE, KILL, STREAM, CHANGE, CHANGE, FINISH]],
   ['a stream that starts between the writes', [CHANGE_TWICE, STREAM]],
-])('with %s, a kill at any event keeps what was sent, and loses the rest', { tags: 'extended' }, (_, actions) => {
-  const whole = checkRewind(dualWrite, historyOf(actions));
-  for (let cursor = 0; cursor <= whole.entries.length; cursor++) {
-    const drawn = whole.entries[cursor - 1]?.event.view ?? dualWrite.initial;
-    if (drawn.down) continue;
-    const killed = actionsAt(whole, cursor, KILL);
-    const { entries } = checkRewind(dualWrite, historyOf(killed));
-    const held = entries.at(-1)!.event.view;
-    const teaOf = (store: 'database' | 'cache') =>
-      drawn.writes?.find(({ to, stage }) => to === store && stage === 'sent')?.price[1] ??
-      new Map(drawn[store]).get('tea');
-    const [paid, seen] = [teaOf('database'), teaOf(drawn.isStreaming ? 'database' : 'cache')];
-    expect([held.database.at(-1), held.cache.at(-1)]).toEqual([
-      ['tea', paid],
-      ['tea', seen],
-    ]);
-    expect(held.log.at(-1)?.[0]?.[1] ?? '10').toBe(paid);
-    const said = sentencesAfter(dualWrite, (player) => player.actInstead(killed));
-    expect(said.at(-1)).toContain(
-      paid === seen ? 'the cache matches the database' : `see $${seen} and pay $${paid}`,
-    );
-    // A card that is in flight continues on its route.
-    const [flight] = flightsAt(whole.entries, cursor);
-    if (flight && flight.text !== 'OK' && whole.entries[cursor - 1]?.event.type !== 'sync.apply')
-      expect(flightsAt(entries, cursor + 1)).toEqual([flight]);
-  }
-});
+])(
+  'with %s, a kill at any event keeps what was sent, and loses the rest',
+  { tags: 'extended' },
+  (_, actions) => {
+    const whole = checkRewind(dualWrite, historyOf(actions));
+    for (let cursor = 0; cursor <= whole.entries.length; cursor++) {
+      const drawn = whole.entries[cursor - 1]?.event.view ?? dualWrite.initial;
+      if (drawn.down) continue;
+      const killed = actionsAt(whole, cursor, KILL);
+      const { entries } = checkRewind(dualWrite, historyOf(killed));
+      const held = entries.at(-1)!.event.view;
+      const teaOf = (store: 'database' | 'cache') =>
+        drawn.writes?.find(({ to, stage }) => to === store && stage === 'sent')?.price[1] ??
+        new Map(drawn[store]).get('tea');
+      const [paid, seen] = [teaOf('database'), teaOf(drawn.isStreaming ? 'database' : 'cache')];
+      expect([held.database.at(-1), held.cache.at(-1)]).toEqual([
+        ['tea', paid],
+        ['tea', seen],
+      ]);
+      expect(held.log.at(-1)?.[0]?.[1] ?? '10').toBe(paid);
+      const said = sentencesAfter(dualWrite, (player) => player.actInstead(killed));
+      expect(said.at(-1)).toContain(
+        paid === seen ? 'the cache matches the database' : `see $${seen} and pay $${paid}`,
+      );
+      // A card that is in flight continues on its route.
+      const [flight] = flightsAt(whole.entries, cursor);
+      if (flight && flight.text !== 'OK' && whole.entries[cursor - 1]?.event.type !== 'sync.apply')
+        expect(flightsAt(entries, cursor + 1)).toEqual([flight]);
+    }
+  },
+);
 
 test('each card of a trial carries the price that the cache then has', () => {
   const { entries } = resultOfRun(emails, [trialWith('after', 'position and product')]);
