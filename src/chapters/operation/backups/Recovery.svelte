@@ -24,9 +24,9 @@ const countOf = ({ length }: readonly Order[]) =>
 const before = $derived(player.leg?.before);
 const trips = $derived(before ? tripsBetween(before, player.state) : []);
 const classOf = (name: string) => ({ flight: trips.some(({ part }) => part === name) });
-const restored = $derived((before ?? player.state).copy);
+const shown = $derived((before ?? player.state).copy);
 const note = $derived(
-  restored ? `as of ${log[restored.until]?.time}: ${countOf(restored.orders)}` : 'none yet',
+  shown ? `as of ${log[shown.until]?.time}: ${countOf(shown.orders)}` : copy ? '' : 'none yet',
 );
 </script>
 
