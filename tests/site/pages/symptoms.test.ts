@@ -51,7 +51,7 @@ test('every link opens on the cause', { tags: 'extended' }, async () => {
       "staleCache in operation/change-streams: The application restarts with no record of the missing write. Customers see $12 and pay $14, and waiting will not fix it.",
       "failover in distribution/replica-lag: Ann reloads from B, and sees Oslo again. B never received record 2, so an acknowledged write is lost.",
       "powerCut in durability/acknowledged-writes: Order 2 was acknowledged and then lost: with sync normal, the store acknowledges a write without waiting for the disk.",
-      "badDelete in operation/backups: Last night’s backup restores only 3 of the 8 orders. Restore to a later time to recover more.",
+      "badDelete in operation/backups: Replication copied the mistake, and last night’s backup restores only 3 of the 8 orders. Restore to a later time.",
       "deadlock in sql/locks: Deadlock: T2 waits for T1, which waits for T2. Aborting one victim, here T2, breaks the cycle.",
       "gapLock in sql/locks: Both locked the gap of the missing rows, so each insert waits: a deadlock, although they share no row.",
       "sharedLock in sql/locks: T2 now waits for T1’s shared lock. This is a deadlock on a single row.",
@@ -62,7 +62,7 @@ test('every link opens on the cause', { tags: 'extended' }, async () => {
       "skippedId in sql/rows: The insert is rolled back, but the sequence is not, so it skips ID 3.",
       "lockQueue in sql/migrations: Every new statement on the table is now blocked, although the migration has not even started.",
       "leak in operation/load: The requests that threw never released their connections, so the next request times out waiting for a connection.",
-      "overload in operation/load: After two seconds, 230 requests are queued, and the wait has raised the p99 latency to 482 ms.",
+      "overload in operation/load: The servers complete only about 370 per second, so 230 requests are queued, and the wait has raised the p99 latency to 482 ms.",
       "closedConnection in operation/load: The server closed the idle connections, so the next request gets a closed connection and fails with “server has gone away”.",
       "corruption in durability/log-bytes: Recovery computes the checksum of record 2, and it doesn’t match the stored one.",
     ]
