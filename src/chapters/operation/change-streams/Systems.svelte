@@ -11,7 +11,7 @@ import { settingsOf } from '../../../kit/play/settings.ts';
 import { flightsAt } from './flights.ts';
 import type { TrialAction } from './scenario.ts';
 import { emailsOf, isFault } from './trials.ts';
-import { dollarsText, type Price, priceText, type SyncView, staleIn } from './world.ts';
+import { dollarsText, priceText, type SyncView, staleIn } from './world.ts';
 
 /** A trial has no application to kill. It starts at the change log, and sends emails too. */
 let { player, onkill }: { player: AnyPlayer; onkill?: () => void } = $props();
@@ -45,19 +45,19 @@ const landing = $derived(flights.find(({ route }) => (1 - progress) * (route.len
 {/snippet}
 
 {#snippet pending(store: string)}
-  {const part = `for-${store}`}
-  {const { stage, price } = $derived(view.writes?.find(({ to }) => to === store) ?? {})}
+  {const part = $derived(`for-${store}`)}
+  {const write = $derived(view.writes?.find(({ to }) => to === store))}
   <span class="slot" style:grid-area="application / {store}" data-part={part}>
-    {#if price && (stage === 'lost') === !!view.down && !flights[0]?.route.includes(part)}
-      {const record = $derived(stage === 'lost' ? stage : 'volatile')}
-      <Card entry={stage === 'done' ? { key: 'OK' } : { key: dollarsText(price), record }} />
+    {#if write && (write.stage === 'lost') === !!view.down && !flights[0]?.route.includes(part)}
+      {const key = $derived(write.stage === 'done' ? 'OK' : dollarsText(write.price))}
+      <Card entry={key === 'OK' ? { key } : { key, record: view.down ? 'lost' : 'volatile' }} />
     {/if}
   </span>
 {/snippet}
 
 {#snippet process(part: string, name: string, onselect?: () => void)}
   {const isDown = $derived(view.down === part)}
-  {const description = `Kill the ${part}`}
+  {const description = $derived(`Kill the ${part}`)}
   <div class={{ hidden: !onselect && !view.isStreaming }} style:grid-area={part}>
     <Server node={FIRST_CLIENT} {name} {part} {isDown} isKilled={isDown} {onselect} {description}>
       <p class="line">

@@ -100,9 +100,7 @@ const waitedX = $derived.by(() => {
           d={messages.filter((message) => !other?.messages.includes(message)).join('')}
         />
       </svg>
-      {#if player.cursor < player.length}
-        <i class="now ui-extent" style:left="{waitedX?.[side] ?? nowX}%"></i>
-      {/if}
+      <i class="now ui-extent" style:left="{waitedX?.[side] ?? nowX}%" hidden={player.isAtEnd}></i>
       {#each timeouts as { node, ms } (node)}
         <span
           class="bar timeout ui-label"

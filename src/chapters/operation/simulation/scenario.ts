@@ -110,27 +110,30 @@ function project(state: TwinsState, { event }: Recorded<TwinsEvent>): TwinsState
   };
 }
 
+function narrateIdentical({ after, end }: Passage<unknown, TwinsState, TwinsEvent>): StepDrafts {
+  return [
+    {
+      caption: 'Both runs derive every timeout and every message delay from the same seed.',
+      phrase: 'Both runs play from one seed',
+      name: 'Run',
+      at: end,
+      motionMs: RUN_PLAYED_MS,
+      code: 'timeout',
+      focus: 'run',
+    },
+    {
+      caption: `No server reads the real clock. All ${after.count} events are identical, so the two runs have the same event hash.`,
+      name: 'Compare',
+      focus: 'hash',
+      code: 'loop',
+    },
+  ];
+}
+
 function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDrafts {
   const { after, end } = passage;
   const diverged = passage.find('twins.event', ({ event }) => event.parts);
-  if (!diverged)
-    return [
-      {
-        caption: 'Both runs derive every timeout and every message delay from the same seed.',
-        phrase: 'Both runs play from one seed',
-        name: 'Run',
-        at: end,
-        motionMs: RUN_PLAYED_MS,
-        code: 'timeout',
-        focus: 'run',
-      },
-      {
-        caption: `No server reads the real clock. All ${after.count} events are identical, so the two runs have the same event hash.`,
-        name: 'Compare',
-        focus: 'hash',
-        code: 'loop',
-      },
-    ];
+  if (!diverged) return narrateIdentical(passage);
   const [first, second] = after.leaders.map(letterOf);
   const timeouts = diverged.event.lines.flatMap((line) =>
     line?.event.type === 'raft.timer' ? msText(line.event.timeoutTicks) : [],
@@ -140,8 +143,7 @@ function narrate(passage: Passage<TwinsAction, TwinsState, TwinsEvent>): StepDra
   );
   return [
     {
-      caption:
-        'The seed gives A and B the same timeouts in both runs, but server C will read the real clock.',
+      caption: 'The seed gives A and B the same timeouts in both runs, but C will read the clock.',
       phrase: 'The seed sets A’s and B’s timeouts',
       name: 'Seed',
       at: diverged.index,

@@ -82,7 +82,7 @@ test('operation/load: an overload fills the queue, unless the queue is limited',
     [
       "Requests arrive at 500 per second, whether or not a connection is free.",
       "The servers complete only about 370 per second, so the excess waits in the queue, which keeps growing.",
-      "After two seconds, 230 requests are queued, and the wait has raised the p99 latency to 482 ms.",
+      "The servers complete only about 370 per second, so 230 requests are queued, and the wait has raised the p99 latency to 482 ms.",
     ]
   `);
   playWith(player, { queueMax: QUEUE_LIMIT });

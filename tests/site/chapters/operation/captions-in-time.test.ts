@@ -26,6 +26,6 @@ test('operation/simulation: the wait ends with the first message of the election
   });
   expect(frames.findLast(({ step }) => step === 3)?.state.count).toBe(firstSend + 1);
   expect(frames[0]?.sentence).toMatchInlineSnapshot(
-    `"The seed gives A and B the same timeouts in both runs, but server C will read the real clock."`,
+    `"The seed gives A and B the same timeouts in both runs, but C will read the clock."`,
   );
 });

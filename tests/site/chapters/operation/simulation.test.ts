@@ -110,7 +110,7 @@ test('the real clock leads to two runs with different leaders', () => {
     sentencesAfter(twins, (player) => player.actInstead([{ do: 'run', clocks }])),
   ).toMatchInlineSnapshot(`
     [
-      "The seed gives A and B the same timeouts in both runs, but server C will read the real clock.",
+      "The seed gives A and B the same timeouts in both runs, but C will read the clock.",
       "Server C’s random election timeout now depends on the real clock, so the runs differ: 226 ms against 155 ms.",
       "The server whose timeout expires first starts an election.",
       "From then on, the runs diverge: each colored message has no match in the other run.",
