@@ -4,7 +4,7 @@ import { type Breakpoints, labeled, plain } from '../../../kit/code/breakpoint.t
 
 const path = 'src/chapters/operation/change-streams/world.ts';
 const PRICE = plain('price', 'priceText(price)');
-const CHANGE_PRICE = { path, symbol: 'SyncWorld.changePrice', values: [PRICE] };
+const WRITE = { path, symbol: 'SyncWorld.#deliver', line: 'store.write(', values: [PRICE] };
 
 export default {
   read: {
@@ -16,8 +16,8 @@ export default {
     note: 'The consumer receives every commit after its saved position.',
     values: [labeled('commits', 'commits.length')],
   },
-  'sync.commit': { ...CHANGE_PRICE, line: 'this.#database.write(' },
-  'sync.cache': { ...CHANGE_PRICE, line: 'this.#cache.write(' },
+  'sync.commit': WRITE,
+  'sync.cache': WRITE,
   'sync.apply': {
     path,
     symbol: 'SyncWorld.consume',
@@ -25,6 +25,6 @@ export default {
     values: [labeled('commit', 'number'), PRICE],
   },
   'sync.crash': 'No code runs. The application stops, and neither store is told.',
-  'sync.restart': 'No code runs. The pending write existed only in the application’s memory.',
+  'sync.restart': 'No code runs. The application starts with an empty memory.',
   'sync.stream': 'No code runs. This step changes the design of the application.',
 } satisfies Breakpoints;
