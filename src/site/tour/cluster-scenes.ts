@@ -9,6 +9,7 @@ import { Player } from '../../kit/play/player.svelte.ts';
 import { sentence } from '../../kit/play/sentence.ts';
 import type { StepDrafts } from '../../kit/play/steps.ts';
 import type { ClusterAction } from '../../kit/worlds/raft/actions.ts';
+import { motionUntil } from '../../kit/worlds/raft/ending.ts';
 import { entryParts } from '../../kit/worlds/raft/entries.ts';
 import {
   CHOSEN_CANDIDATES,
@@ -25,6 +26,8 @@ import { type Press, type Scene, writeText } from './scene.ts';
 const [A, B, C, D, E] = [1, 2, 3, 4, 5] as const;
 /** The write follows the first leader's no-op. */
 const INDEX = 2;
+/** The time in which a message crosses the drawing. */
+const FLIGHT_MS = 1800;
 
 interface Move extends Omit<Press, 'actionsOf'> {
   readonly action: ClusterAction;
@@ -51,7 +54,7 @@ function clusterScene(
     prompt,
     narrate: (passage) =>
       moves.find(({ action }) => action === passage.action)?.steps(passage) ?? [
-        { caption: prompt },
+        { caption: prompt, motionMs: 0 },
       ],
   });
   const presses = moves.map((move) => ({ ...move, actionsOf: () => [move.action] }));
@@ -65,18 +68,27 @@ export function replicateWrite(write: Write): Scene {
     {
       name: 'Send',
       caption: sentence`The client sends ${writeText(write)} to the leader, A, which appends it to its log, after the empty entry (no-op) that every new leader writes.`,
+      phrase: 'The client sends it to the leader',
       at: passage.find('raft.append'),
+      motionMs: FLIGHT_MS,
       focus: entryParts([A], INDEX),
     },
     {
       name: 'Replicate',
       caption: 'A sends the entry to the others. B and C sync it to their disks, and confirm it.',
+      phrase: 'B and C store copies, and confirm',
       at: passage.find('raft.commit')?.index,
+      motionMs: 2 * FLIGHT_MS,
       focus: entryParts([B, C], INDEX),
     },
     {
       name: 'Commit',
       caption: sentence`Three of five servers are a majority, so the write is ${{ concept: 'committed' }}, and A acknowledges it without waiting for D and E. If any two servers are lost, a copy remains.`,
+      phrase: 'With three copies, the leader responds',
+      ...motionUntil(
+        passage.slice(passage.find('raft.commit')!.index),
+        passage.find('client.return')!,
+      ),
       focus: [...entryParts([A, B, C], INDEX), ...partsOf([FIRST_CLIENT])],
     },
   ];
@@ -104,7 +116,9 @@ export function outliveLeader(write: Write): Scene {
           name: 'Request',
           caption:
             'E starts a new round of voting, called a term, and asks the others for their votes.',
+          phrase: 'E asks the others for their votes',
           at: passage.end,
+          motionMs: 2 * FLIGHT_MS,
           focus: partsOf([E]),
         },
         {
@@ -122,14 +136,18 @@ export function outliveLeader(write: Write): Scene {
         {
           name: 'Vote',
           caption: 'No log is ahead of B’s, so the others vote for B.',
+          phrase: 'B, which has the write, requests votes',
           at: passage.find('raft.append'),
+          motionMs: 2 * FLIGHT_MS,
           focus: partsOf([B]),
         },
         {
           name: 'Catch up',
           caption:
             'The new leader starts its term with an empty entry, a no-op, and sends D and E what they missed.',
+          phrase: 'The new leader replicates its log',
           at: passage.end,
+          motionMs: 2 * FLIGHT_MS,
           focus: entryParts([D, E], INDEX),
         },
         {

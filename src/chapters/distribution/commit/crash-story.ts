@@ -45,7 +45,6 @@ function phaseOf(played: CrashPassage): readonly [name: string, phrase: string] 
   const { type, node } = (played.entries.at(-1) as Recorded<TransferStep>).event;
   const who = node === PAYER ? 'The client' : letterOf(node);
   const has = (name: StepName) => played.find(`transfer.${name}`) !== undefined;
-  const subject = has('request') ? 'The client retries; the' : 'The';
   const phases: Partial<Record<typeof type, readonly [string, string]>> = {
     'transfer.request': ['Request', 'The client sends both new balances'],
     'transfer.replicate': [
@@ -54,8 +53,18 @@ function phaseOf(played: CrashPassage): readonly [name: string, phrase: string] 
     ],
     'transfer.crash': ['Crash', `${who} ${has('replicate') ? 'sends the entry, and ' : ''}crashes`],
     'transfer.restart': ['Restart', `${who} restarts from its disk`],
-    'transfer.commit': ['Commit', `${has('elected') ? 'A new' : 'The'} leader commits the entry`],
-    'transfer.applied': ['Apply', `${subject} accounts catch up`],
+    'transfer.commit': [
+      'Commit',
+      has('elected')
+        ? 'The others hold an election, and continue'
+        : 'The entry needs copies on a majority',
+    ],
+    'transfer.applied': [
+      'Apply',
+      has('request')
+        ? 'The client retries; the accounts catch up'
+        : 'The committed entry goes to the accounts',
+    ],
   };
   return phases[type] ?? ['Result', 'The servers that are up continue'];
 }

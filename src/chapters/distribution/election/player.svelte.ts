@@ -1,6 +1,6 @@
 // The player of the election figure, in which time keeps running after the reader has acted.
 //
-// 1. Playback narrates the steps of the last press that have a phrase, and then starts the clock.
+// 1. Playback narrates a plain failover or a preset state up to its result. The clock plays the rest.
 // 2. The clock's caption describes the state on display, so it changes only with the situation.
 // 3. Step, cues, links, an edited engine and reduced motion never start the clock.
 
@@ -108,10 +108,13 @@ export class ElectionPlayer extends Player<ClusterWorld, ClusterAction, ClusterS
     return this.run.history.actions.slice(action + 1).every((later) => later.do === 'run');
   }
 
-  /** Reports whether the clock plays this step. A preset state is narrated up to its result. */
+  /** Reports whether the clock plays this step. Only a plain election has a step for the requests. */
   #yields(step: Step | undefined): boolean {
-    if (!step || step.phrase || !this.#mayRun || !this.#isLast(step.action)) return false;
-    return this.run.history.actions[step.action]?.do !== 'tell' || step.index === step.count - 1;
+    if (!step || !this.#mayRun || !this.#isLast(step.action)) return false;
+    const isNarrated =
+      this.run.history.actions[step.action]?.do === 'tell' ||
+      this.stepsOf(step.action).some(({ name }) => name === 'Request');
+    return !isNarrated || step.index === step.count - 1;
   }
 
   /** Starts the clock. The immediate effect of a press, such as a crash, is its first caption. */

@@ -2,13 +2,14 @@
 
 import { unnamed } from '../../../kit/play/steps.ts';
 import { letterOf } from '../../../kit/worlds/nodes.ts';
+import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
 import { buttonOf, type ClusterAction } from '../../../kit/worlds/raft/actions.ts';
 import { narratePair } from '../../../kit/worlds/raft/narrate-pair.ts';
 import { type PairScenario, pairScenario } from '../../../kit/worlds/raft/pair.ts';
 import { withPhrases } from '../../../kit/worlds/raft/phrases.ts';
 import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
 import { ms } from '../../../kit/worlds/time.ts';
-import { narrate } from './story.ts';
+import { narrate, stepsOf } from './story.ts';
 
 /** The leader of the first term with this seed. A test verifies it. */
 export const FIRST_LEADER = 4;
@@ -53,7 +54,7 @@ export const equalTimeouts = clusterScenario({
   raft: { electionTicksMin: ms(150), electionTicksMax: ms(151), preVote: false },
   // The rivals time out within a millisecond, so only the first timeout remains as a detail.
   narrate: (passage) =>
-    unnamed(withPhrases(passage, narrate(passage)).filter((one, nth) => !one.isDetail || nth < 1)),
+    unnamed(withPhrases(passage, stepsOf(passage)).filter((one, nth) => !one.isDetail || nth < 1)),
   script: [{ do: 'run', ticks: ms(700) }],
   opening: 'All five servers time out after about 150 milliseconds. What happens then?',
   /** Opens before the first timeout, so that the figure does not answer the prediction. */
@@ -84,7 +85,8 @@ export const preVote: PairScenario = {
   }),
   narrate(passage) {
     const steps = withPhrases(passage, narratePair(passage, PRE_VOTE_NAMES));
-    if (passage.action.do !== 'isolate') return steps;
+    const isLeader = leadersOf(passage.before.sides[0]).some(({ id }) => id === 2);
+    if (passage.action.do !== 'isolate' || isLeader) return steps;
     return steps.map((step) => ({ ...step, phrase: step.phrase && 'Cut off, B keeps timing out' }));
   },
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'net.links'),

@@ -6,7 +6,8 @@ import { plural } from '../../../kit/ui/format.ts';
 import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { type ClusterAction, isAtOnce } from '../../../kit/worlds/raft/actions.ts';
+import { withEnding } from '../../../kit/worlds/raft/ending.ts';
 import { linkMove } from '../../../kit/worlds/raft/moves.ts';
 import { type ClusterPassage, eventSteps } from '../../../kit/worlds/raft/narrate.ts';
 import { restartButton } from '../../../kit/worlds/raft/scene.ts';
@@ -77,7 +78,17 @@ export function statusOf(state: ClusterState, node: NodeView): string {
   return votePersisted ? 'vote sent' : 'saving vote';
 }
 
+/** The immediate effect of a press is never a detail, because it is the clock's first caption. */
 export function narrate(passage: ClusterPassage): StepDrafts {
+  const drafts = stepsOf(passage);
+  const [first] = drafts;
+  const isEffect = (step: StepDraft) => isAtOnce(passage.action) && step.at === first?.at;
+  return withEnding(passage, drafts).map((step) =>
+    step.isDetail && isEffect(step) ? { ...step, isDetail: false, motionMs: 0 } : step,
+  );
+}
+
+export function stepsOf(passage: ClusterPassage): StepDraft[] {
   const { action, after } = passage;
   const steps = electionSteps(passage) ?? eventSteps(passage);
   const result = { ...resultOf(after), isFiller: action.do === 'run' && steps.length === 0 };
@@ -94,7 +105,8 @@ export function narrate(passage: ClusterPassage): StepDrafts {
   const from = passage
     .all('net.send')
     .findLast((at) => at.node === id && at.index < (reset?.index ?? 0));
-  const motion = { from, at: passage.end, isContinuous: true };
+  const phrase = `${letterOf(id)} sends heartbeats to its followers`;
+  const motion = from && { phrase, from, at: passage.end, isContinuous: true, motionMs: 2000 };
   return [...steps, { ...result, ...motion, caption, code }];
 }
 

@@ -86,7 +86,6 @@ export const leases: PairScenario = {
 /** Describes the time that leads to a step of a read. */
 function phraseBefore(at: unknown): string | undefined {
   const { event } = (at ?? {}) as Partial<Recorded<WorldEvent>>;
-  if (event?.type === 'client.send') return 'The client waits for its result';
   if (event?.type !== 'raft.read') return undefined;
   return event.lease ? 'The read travels to the leader' : 'ReadIndex asks a majority first';
 }

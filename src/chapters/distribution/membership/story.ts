@@ -207,7 +207,7 @@ export function narrateDirectSwitch(passage: ClusterPassage): StepDrafts {
   ]);
 }
 
-/** Narrates one manual move by the most significant event that it causes. */
+/** Narrates one manual move, which takes effect at once, by its most significant event. */
 export function narrateMove(passage: ClusterPassage): StepDrafts {
   if (passage.action.do !== 'stage') return narrateCluster(passage);
   const entry =
@@ -220,6 +220,8 @@ export function narrateMove(passage: ClusterPassage): StepDrafts {
     caption: passage.describe(entry),
     at: entry,
     focus: partsOf([entry.node]),
+    motionMs: 0,
   };
-  return [step, (!step || passage.after.violation) && situationOf(passage.after)];
+  const result = (!step || passage.after.violation) && situationOf(passage.after);
+  return [step, result && { ...result, motionMs: 0 }];
 }

@@ -38,10 +38,14 @@ export function narrate(passage: MessagesPassage): StepDrafts {
     .filter(({ node, timeTicks }) => node === first?.node && timeTicks === first.timeTicks);
   const suspicion = suspicions.at(-1);
   const trust = passage.all('peer.trust').at(-1);
+  // Otherwise, the suspicion's step includes the silence that precedes it.
+  const isPrompt = ['pause', 'crash', 'slow', 'resume', 'clock'].includes(passage.action.do);
   const steps = [
     suspicion && {
       name: 'Timeout',
-      phrase: `${letterOf(suspicion.node)}’s timeout runs out`,
+      phrase: isPrompt
+        ? `${letterOf(suspicion.node)}’s timeout runs out`
+        : 'Each server waits for heartbeats',
       caption: suspicionText(
         suspicion.node,
         suspicions.map(({ event }) => event),

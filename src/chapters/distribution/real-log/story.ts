@@ -13,6 +13,7 @@ import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { motionUntil } from '../../../kit/worlds/raft/ending.ts';
 import { type ClusterPassage, narrateCluster } from '../../../kit/worlds/raft/narrate.ts';
 import type { PairEvent, PairState } from '../../../kit/worlds/raft/pair.ts';
 import { partsOf } from '../../../kit/worlds/raft/situation.ts';
@@ -144,21 +145,27 @@ export function narrateSecondVote(
   const refused = passage.find('raft.vote', ({ event }) => event.reason === 'voted already');
   const granted = passage.find('raft.vote', ({ event }) => event.side === 1 && !event.pre);
   const leaders = leadersOf(lying).map(({ id }) => id);
-  if (!refused || !granted || leaders.length < 2) return undefined;
+  const won = passage.find('raft.role', ({ event }) => event.side === 1 && event.role === 'leader');
+  if (!refused || !granted || !won || leaders.length < 2) return undefined;
   return [
     {
       caption:
         'C asks for votes in term 1. With the honest disk, B refuses, because it has already voted.',
+      phrase: 'In both clusters, C asks for votes',
       at: refused,
       focus: focus[0],
     },
     {
       caption: 'With the disk that lied, B votes a second time in term 1.',
+      phrase: 'With the honest disk, B has refused',
+      motionMs: STEP_MS,
       at: granted,
       focus: focus[1],
     },
     {
-      caption: `With the disk that lied, ${lettersText(leaders)} now both lead term 1. With honest disks, the next leader needed a new term.`,
+      caption: `With the disk that lied, B voted twice, so ${lettersText(leaders)} now both lead term 1. With honest disks, the next leader needed a new term.`,
+      phrase: 'With the lying disk, B votes again',
+      ...motionUntil(passage.slice(granted.index), won),
       focus: leaders.map((id) => `side-1-node-${id}`),
     },
   ];

@@ -72,7 +72,7 @@ function scenarioOf(
     narrate: (passage) =>
       passage.action.do === 'run'
         ? withPhrases(passage, narrateTrial(passage))
-        : [{ caption: opening, focus: 'node-100', code: 'nothing' }],
+        : [{ caption: opening, focus: 'node-100', code: 'nothing', motionMs: 0 }],
     events: TRIAL_EVENTS,
     nodeName: nameOf,
   });

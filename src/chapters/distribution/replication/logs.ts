@@ -168,8 +168,9 @@ function electionStep(at: Recorded<WorldEvent>, passage: ClusterPassage, index: 
   };
 }
 
-/** Adds phrases to the lab's narration of an election. Playback shows only the ballot. */
+/** The lab's narration, except that playback shows only the ballot of an election. */
 export function narrateOldLog(passage: ClusterPassage): StepDrafts {
+  if (passage.action.do !== 'timeout') return narrateLogMap(passage);
   const result = leaderIn(passage.after) ? 'The leader sends its entries' : 'E counts its votes';
   return narrateLogMap(passage).map((step) => ({
     ...step,
@@ -213,7 +214,7 @@ function fateOfOld(passage: ClusterPassage): StepDraft {
   }
   if (isOldCommitted(after)) {
     const caption = sentence`If A keeps running, its own no-op reaches a majority. That commits the no-op and every entry before it, including ${OLD}.`;
-    return { phrase: 'A’s no-op reaches a majority', caption, motionMs: 2 * STEP_MS, focus };
+    return { phrase: 'A replicates its own no-op', caption, motionMs: 2 * STEP_MS, focus };
   }
   if (holders.length >= majority(ALL.length)) {
     const caption = sentence`A knows that ${OLD} is on ${names}, a majority. But the entry is from an earlier term, so A doesn’t commit it.`;

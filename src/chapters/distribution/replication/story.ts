@@ -3,7 +3,7 @@
 import type { Labeler } from '../../../kit/draw/raft/view.ts';
 import { FIRST_CLIENT, majority } from '../../../kit/engine.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
-import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
+import type { StepDraft } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/ui/format.ts';
 import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
 import {
@@ -22,6 +22,7 @@ import {
   outcomeCode,
 } from '../../../kit/worlds/raft/narrate.ts';
 import { confirmedBy, confirmsEntries, restartButton } from '../../../kit/worlds/raft/scene.ts';
+import { withEnding } from '../../../kit/worlds/raft/ending.ts';
 import { partsOf, situationOf } from '../../../kit/worlds/raft/situation.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 
@@ -155,20 +156,7 @@ export function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
   ];
 }
 
-/** The phrases of the steps that have none of their own, by name. */
-const PHRASES: Readonly<Record<string, string>> = {
-  Crash: 'The server loses power',
-  Timeout: 'An election timer expires',
-  Count: 'The votes elect a leader',
-  Retry: 'The client searches for the leader',
-  Commit: 'A majority commits the write',
-};
-
-export function narrate(passage: ClusterPassage): StepDrafts {
-  return stepsOf(passage).map((step) => ({ phrase: PHRASES[step.name ?? ''], ...step }));
-}
-
-function stepsOf(passage: ClusterPassage): StepDraft[] {
+export function narrate(passage: ClusterPassage): StepDraft[] {
   const { action, before, after } = passage;
   const write = latestWrite(after);
   const earlier = latestWrite(before)?.operation;
@@ -178,14 +166,12 @@ function stepsOf(passage: ClusterPassage): StepDraft[] {
   const omitted = ['client.return', 'candidate', 'rival', 'split'];
   const steps =
     writeSteps(passage, write) ?? eventSteps(passage, ({ topic }) => !omitted.includes(topic));
-  const { outcome, returnedAtTicks = after.nowTicks } = write.operation;
-  const waiting =
-    returnedAtTicks === after.nowTicks ? 'The client waits for a response' : undefined;
-  const isApplied = steps.at(-1)?.name === 'Commit' && outcome === 'ok';
-  const phrase = isApplied ? 'The leader applies it, and responds' : waiting;
+  const isApplied = steps.at(-1)?.name === 'Commit' && write.operation.outcome === 'ok';
+  const phrase = isApplied ? 'The leader applies it, and responds' : undefined;
   const result =
     retryResultOf(after, write) ?? resultOf(after, write, slowCopiesOf(passage, write));
-  return [...steps, { name: 'Result', phrase, code: resultCode(passage, write), ...result }];
+  const code = resultCode(passage, write);
+  return withEnding(passage, [...steps, { name: 'Result', phrase, code, ...result }]);
 }
 
 /** Returns the servers with slow disks that the commit of the write had to count. */
@@ -250,7 +236,9 @@ function writeSteps(passage: ClusterPassage, write: Write): StepDraft[] | undefi
     {
       caption: `${leader} sends the entry to its followers. Each one confirms it only when it is on disk.`,
       name: 'Copy',
-      phrase: 'Each follower stores it, and then confirms',
+      phrase: copied
+        ? 'Each follower stores it, and then confirms'
+        : `${leader} tries to reach its followers`,
       at: commit?.index ?? passage.end,
       motionMs: 4500,
       code: copied ? { name: 'confirm', at: copied } : appended,
@@ -264,6 +252,7 @@ function writeSteps(passage: ClusterPassage, write: Write): StepDraft[] | undefi
     {
       caption: [caption, { concept: 'committed' }, '.'],
       name: 'Commit',
+      phrase: 'A majority commits the write',
       at: commit,
       focus: ['tally', ...partsOf(confirmed)],
     },

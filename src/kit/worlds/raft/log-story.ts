@@ -12,6 +12,7 @@ import { type ClusterState, nodeOf } from '../projections/cluster.ts';
 import type { OperationView, Request } from '../projections/cluster-clients.ts';
 import { entryAt, type LogEntry, lastIndex } from '../projections/cluster-log.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
+import { withEnding } from './ending.ts';
 import { contentsOf, entryParts, mainEntry } from './entries.ts';
 import { causeStep, isCause, type KeyEvent, keyEventOf } from './key-events.ts';
 import { isBehind, workingLeader } from './moves.ts';
@@ -31,7 +32,7 @@ const BASIC_OFF =
 export function narrateLogMap(passage: ClusterPassage): StepDraft[] {
   const { action, entries } = passage;
   if (action.do === 'basic')
-    return [{ caption: action.isOn ? BASIC_ON : BASIC_OFF, code: 'setting' }];
+    return [{ caption: action.isOn ? BASIC_ON : BASIC_OFF, code: 'setting', motionMs: 0 }];
   const cause = causeOf(passage);
   const keys = new Map(
     entries.slice((cause?.end ?? passage.first) - passage.first).flatMap((entry) => {
@@ -44,13 +45,13 @@ export function narrateLogMap(passage: ClusterPassage): StepDraft[] {
   );
   const steps = [...keys].map(([at, key], nth, all): StepDraft => {
     const step = { ...key, at, isDetail: !played.some((one) => one.at === at) };
-    // The copies of the reader's write travel under the sentence that sends them.
-    return at === cause?.step.at
-      ? { ...step, code: step.code ?? at, at: all[nth + 1]?.[0].index ?? passage.end }
-      : step;
+    if (at !== cause?.step.at) return step;
+    // The copies of the reader's write travel in the step that sends them.
+    const phrase = `${letterOf(at.node)} appends it, and needs a majority`;
+    return { ...step, phrase, code: step.code ?? at, at: all[nth + 1]?.[0].index ?? passage.end };
   });
   const told = cause ? [cause.step, ...steps] : steps;
-  return [...told.map(withName), { name: 'Result', ...resultOf(passage) }];
+  return withEnding(passage, [...told.map(withName), { name: 'Result', ...resultOf(passage) }]);
 }
 
 /** Reports whether an event would distract from the outcome of the action during playback. */
@@ -83,7 +84,8 @@ function causeOf(passage: ClusterPassage): { step: StepDraft; end: number } | un
   const end = (arrival ?? at).index + 1;
   const appended = passage.find('raft.append', ({ index }) => index === end);
   const caption = sentence`The client sends ${requestText(at.event)} to ${letterOf(sent.to)}.`;
-  return { step: { name: 'Send', caption, at: appended ?? end, code: at }, end };
+  const phrase = `The client sends its ${at.event.call} to ${letterOf(sent.to)}`;
+  return { step: { name: 'Send', caption, phrase, from: at, at: appended ?? end, code: at }, end };
 }
 
 function requestText({ call, key, value }: Request): Caption {

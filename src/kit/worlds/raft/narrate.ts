@@ -5,7 +5,7 @@
 //     the result      a client's outcome, or else the cluster's situation (situation.ts)
 //
 // Every sentence describes an event that occurred or the state that it left, so the narration
-// remains true after any history.
+// remains true after any history. Playback shows phrases instead (phrases.ts, ending.ts).
 
 import type { Recorded, WorldEvent } from '../../engine.ts';
 import { keySteps, type Passage, STEPS_MAX, type StepDraft } from '../../play/steps.ts';
@@ -14,6 +14,7 @@ import type { ClusterState } from '../projections/cluster.ts';
 import type { OperationView } from '../projections/cluster-clients.ts';
 import { msText } from '../time.ts';
 import { type ClusterAction, clusterLabel } from './actions.ts';
+import { withEnding } from './ending.ts';
 import { causeStep, isCause, type KeyEvent, keyEventOf, stepNameOf } from './key-events.ts';
 import { partsOf, situationOf } from './situation.ts';
 
@@ -23,13 +24,13 @@ export function narrateCluster(passage: ClusterPassage): StepDraft[] {
   const call = callIn(passage.action, passage.after);
   const isDone = call?.outcome === 'ok' && !passage.after.violation;
   const steps = eventSteps(passage, (key) => !isDone || key.topic !== 'client.return');
-  if (!isDone) return [...steps, situationOf(passage.after)];
+  if (!isDone) return withEnding(passage, [...steps, situationOf(passage.after)]);
   const because = call.call === 'put' ? ', because a majority has stored it' : '';
   const result = `Client ${outcomeText(call)}${because}.`;
-  return [
+  return withEnding(passage, [
     ...steps,
     { caption: result, focus: partsOf([call.client]), code: outcomeCode(passage, call) },
-  ];
+  ]);
 }
 
 /** Names the code that ended an operation: the leader's acknowledgment, or else the client's. */

@@ -26,6 +26,7 @@ import {
   shortenCluster,
   VIOLATED,
 } from './actions.ts';
+import { withEnding } from './ending.ts';
 import { narratePair, type PairEvent, type PairState, type Side } from './narrate-pair.ts';
 import { type ClusterSetup, ClusterWorld } from './world.ts';
 
@@ -76,7 +77,7 @@ export function pairScenario(options: PairOptions): PairScenario {
     systemOf: ({ event }) => sides[event.side].name,
     actions: CLUSTER_ACTIONS,
     buttons: () => (options.buttons ?? []).map(buttonOf),
-    narrate: (passage) => narratePair(passage, [sides[0].name, sides[1].name]),
+    narrate: (passage) => withEnding(passage, narratePair(passage, [sides[0].name, sides[1].name])),
     ...(prompt && { prompt }),
   });
 }

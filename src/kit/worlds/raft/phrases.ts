@@ -2,55 +2,122 @@
 //
 // 1. A step plays its messages in slow motion, under a phrase for what leads up to its end.
 // 2. A step without a phrase, such as a crash, becomes a detail, so that playback does not stop there.
-// 3. The result appears at once, unless it has a phrase, because only heartbeats remain.
+// 3. A loss keeps its sentence, because the result may not mention it. Another step leads up to it.
+// 4. The result appears at once, unless it has a phrase, because only heartbeats remain.
 
 import type { Recorded, WorldEvent } from '../../engine.ts';
 import type { AnyEvent } from '../../play/action.ts';
-import { endOfDraft, type Passage, STEPS_MAX, type StepDraft } from '../../play/steps.ts';
+import {
+  endOfDraft,
+  type Passage,
+  STEPS_MAX,
+  type StepDraft,
+  type StepDrafts,
+} from '../../play/steps.ts';
 import { letterOf } from '../nodes.ts';
 import { slowMotionMs } from '../time.ts';
+
+type Entry = Recorded<WorldEvent>;
 
 /** Keeps four steps within 15 seconds. */
 const MOTION_MS_MAX = 3500;
 /** A shorter motion cannot be followed. */
-const MOTION_MS_MIN = 300;
+export const MOTION_MS_MIN = 300;
 
+export const CLIENT_WAITS = 'The client waits for a response';
+/** A phrase states a wait or a rule, and never the event that ends its step. */
+const PHRASES: Partial<Record<WorldEvent['type'], string>> = {
+  'client.send': CLIENT_WAITS,
+  'client.return': CLIENT_WAITS,
+  'raft.append': 'The write must reach the leader',
+  'raft.commit': 'The entry needs copies on a majority',
+  'raft.reject': 'The servers compare their logs',
+};
+export const EXCHANGE = 'The servers exchange messages';
+const LEAD_UP = { name: 'Wait', caption: `${EXCHANGE}.`, phrase: EXCHANGE, code: 'summary' };
+
+/** @param startTicks the time on display, if the wait for the action's first event plays too */
 export function withPhrases<S, E extends AnyEvent>(
   passage: Passage<unknown, S, E>,
-  drafts: readonly (StepDraft | false | undefined)[],
+  drafts: StepDrafts,
+  startTicks?: number,
 ): StepDraft[] {
-  const lastBefore = (cursor = passage.end) =>
-    passage.entries[Math.max(cursor - passage.first - 1, 0)] ?? { timeTicks: 0 };
-  const played: StepDraft[] = [];
   const steps = drafts.filter((step) => typeof step === 'object');
-  return steps.map((step) => {
+  const played: StepDraft[] = [];
+  return steps.flatMap((step, nth): StepDraft | StepDraft[] => {
     const previous = played.at(-1) ?? { caption: '', at: passage.first };
-    const start = step.from ?? lastBefore(endOfDraft(previous));
-    const motionMs = Math.min(slowMotionMs(start, lastBefore(endOfDraft(step))), MOTION_MS_MAX);
-    const phrase = step.phrase ?? (motionMs < MOTION_MS_MIN ? undefined : phraseOf(previous, step));
+    const span = spanOf(passage, previous, step) as readonly Recorded<unknown>[] as Entry[];
+    const start = startTicks && !step.from && !played[0] ? { timeTicks: startTicks } : span[0];
+    const motionMs = start ? Math.min(slowMotionMs(start, span.at(-1) ?? start), MOTION_MS_MAX) : 0;
+    const moves = motionMs >= MOTION_MS_MIN;
+    const phrase = step.phrase ?? (moves ? phraseOf(previous, step, span) : undefined);
     const paced = { motionMs: phrase ? motionMs : 0, ...step, phrase };
-    if (step === steps.at(-1)) return { name: 'Result', ...paced };
-    if (!phrase || played.length === STEPS_MAX - 1) return { ...step, isDetail: true };
-    played.push(step);
-    return paced;
+    if (nth === steps.length - 1) return { name: 'Result', ...paced };
+    const room = step.isDetail ? 0 : STEPS_MAX - 1 - played.length;
+    const isLoss = !step.phrase && endsInLoss(step);
+    if (room === 0 || !(phrase || isLoss)) return { ...step, isDetail: true };
+    const told: StepDraft[] = [isLoss ? { ...step, motionMs: 0 } : paced];
+    if (isLoss && moves && !endsInLoss(previous)) {
+      const at = span.find(({ timeTicks }) => timeTicks === span.at(-1)!.timeTicks)!.index;
+      const hasRoom = room > steps.slice(nth, -1).filter(({ isDetail }) => !isDetail).length;
+      const isNew = at > (endOfDraft(steps[nth - 1] ?? previous) ?? 0);
+      if (hasRoom && isNew) told.unshift({ ...LEAD_UP, at, motionMs, focus: step.focus });
+    }
+    played.push(...told);
+    return told;
   });
 }
 
-/** Describes the time between two steps, if they belong to a change of leader. */
-function phraseOf(previous: StepDraft, step: StepDraft): string | undefined {
+/** Returns the entries that a step plays, after the one that is on display when it begins. */
+function spanOf<S, E extends AnyEvent>(
+  passage: Passage<unknown, S, E>,
+  previous: StepDraft,
+  step: StepDraft,
+): readonly Recorded<E>[] {
+  const shown = step.from?.index ?? Math.max((endOfDraft(previous) ?? 0) - 1, passage.first);
+  return passage.slice(shown, endOfDraft(step)).entries;
+}
+
+/** Describes the time between two steps. */
+function phraseOf(previous: StepDraft, step: StepDraft, span: Entry[]): string | undefined {
   const [last, next] = [roleIn(previous), roleIn(step)];
-  if (next?.role === 'leader') return 'The candidate needs a majority of votes';
-  if (last?.role === 'candidate') return 'No candidate has a majority yet';
+  const { event } = entryOf(step) ?? {};
+  const takes = (role: string) =>
+    span.some(
+      (one) => one !== previous.at && one.event.type === 'raft.role' && one.event.role === role,
+    );
+  const isNoop = event?.type === 'raft.append' && event.kinds[0] === 'noop';
+  if (next?.role === 'leader' || isNoop || event?.type === 'raft.vote')
+    return takes('candidate') && last?.role !== 'candidate'
+      ? 'Only a majority can elect a leader'
+      : 'The candidate needs a majority of votes';
+  if (event?.type === 'raft.read')
+    return `The read ${event.lease ? 'must reach the leader' : 'needs a majority’s confirmation'}`;
+  if (event && PHRASES[event.type]) return PHRASES[event.type];
+  if (last?.role === 'candidate' && !takes('leader')) return 'No candidate has a majority yet';
+  if (last?.role === 'pre-candidate' && next) return `${last.name} asks for pre-votes`;
   if (next?.reason === 'transfer') return `The leader hands over to ${next.name}`;
+  if (next?.role === 'follower')
+    return next.reason === 'lost quorum'
+      ? `${next.name} waits for a majority to respond`
+      : 'The servers compare their terms';
   if (next && last?.role === 'follower') return `With ${last.name} deposed, the timers run down`;
-  if (next?.role === 'candidate') return 'The election timers run down';
-  if (next?.reason === 'lost quorum') return `${next.name} waits for a majority to respond`;
-  return next && 'The servers compare their terms';
+  const crash = span.find((one) => one.event.type === 'node.crash');
+  if (next && crash && crash.timeTicks === span[0]?.timeTicks)
+    return `${letterOf(crash.node)} crashes, and the timers run down`;
+  return next && 'The election timers run down';
+}
+
+function endsInLoss(step: StepDraft): boolean {
+  return /^(raft\.(truncate|amnesia)|node\.fail)$/.test(entryOf(step)?.event.type ?? '');
+}
+
+function entryOf({ at }: StepDraft): Entry | undefined {
+  return typeof at === 'object' ? (at as Entry) : undefined;
 }
 
 /** Returns the change of role at which a step ends, if there is one. */
-function roleIn({ at }: StepDraft) {
-  if (typeof at !== 'object') return undefined;
-  const { event, node } = at as Recorded<WorldEvent>;
-  return event.type === 'raft.role' ? { ...event, name: letterOf(node) } : undefined;
+function roleIn(step: StepDraft) {
+  const { event, node = 0 } = entryOf(step) ?? {};
+  return event?.type === 'raft.role' ? { ...event, name: letterOf(node) } : undefined;
 }

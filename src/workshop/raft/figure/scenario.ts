@@ -32,7 +32,10 @@ type Trace = (event: ReplayEvent) => void;
 export function scenarioOf(replay: Recording): Scenario<Trace, ReplayAction, Servers, ReplayEvent> {
   const notes = new Map(replay.notes.map(({ event, message }) => [event, message]));
 
-  /** The judge's remarks tell the story, and the one on the divergence is always among them. */
+  /**
+   * The judge's remarks tell the story, and the one on the divergence is always among them. A phrase
+   * would hide a remark, so each appears together with its rows of the diagram.
+   */
   function narrate(passage: Passage<ReplayAction, Servers, ReplayEvent>): StepDrafts {
     const steps = keySteps(passage, (entry) => {
       const { event, index } = entry;
@@ -42,7 +45,7 @@ export function scenarioOf(replay: Recording): Scenario<Trace, ReplayAction, Ser
       const weight = replay.evidence.includes(index) ? EVIDENCE_WEIGHT : WEIGHTS[recorded.type];
       return weight ? { caption: passage.describe(entry), weight } : undefined;
     });
-    return [...steps, { caption: replay.message }];
+    return [...steps, { caption: replay.message }].map((step) => ({ ...step, motionMs: 0 }));
   }
 
   return defineScenario({

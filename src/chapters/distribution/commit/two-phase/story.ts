@@ -38,7 +38,7 @@ export function narrateTwoPhase(passage: TwoPhasePassage): StepDraft[] {
   // An interrupted action has no outcome.
   if (passage.action.events !== undefined && steps.length > 0) return steps;
   const outcome = outcomeOf(passage);
-  if (steps.length < 2) return [...steps, { ...outcome, name: 'Result' }];
+  if (steps.length < 2) return [...steps, { ...outcome, name: 'Result', motionMs: 0 }];
   const overflow = steps.length > STEPS_MAX && { phrase: 'The servers continue', name: 'Result' };
   return [...steps.slice(0, -1), { ...steps.at(-1), ...overflow, ...outcome, isContinuous: false }];
 }

@@ -1,0 +1,64 @@
+// Plays what follows an action's last key event, such as a response or the copies of an entry, before
+// its result appears. The heartbeats after that take no time.
+
+import type { Recorded, WorldEvent } from '../../engine.ts';
+import { endOfDraft, type Passage, type StepDraft, type StepDrafts } from '../../play/steps.ts';
+import type { ClusterState } from '../projections/cluster.ts';
+import { slowMotionMs } from '../time.ts';
+import type { ClusterAction } from './actions.ts';
+import type { PairState } from './narrate-pair.ts';
+import { CLIENT_WAITS, EXCHANGE, MOTION_MS_MIN, withPhrases } from './phrases.ts';
+
+type Entry = Recorded<WorldEvent>;
+type AnyPassage = Passage<ClusterAction, ClusterState | PairState, WorldEvent>;
+
+const ENDING_MS_MAX = 2000;
+const ACKNOWLEDGES = 'The leader acknowledges the committed write';
+
+/** Like `withPhrases`, for any action. If nothing moves, the steps keep their sentences. */
+export function withEnding(passage: AnyPassage, drafts: StepDrafts): StepDraft[] {
+  const { action, before } = passage;
+  const { nowTicks } = 'sides' in before ? before.sides[0] : before;
+  const steps = withPhrases(passage, drafts, action.do === 'run' ? nowTicks : undefined);
+  const result = steps.pop() as StepDraft;
+  const shown = steps.findLast(({ isDetail }) => !isDetail);
+  const rest = passage.slice((shown && endOfDraft(shown)) ?? passage.first);
+  const [phrase, last = rest.entries.at(-1)] = endingOf(passage, rest);
+  const motion = phrase && last && !result.from ? motionUntil(rest, last) : undefined;
+  if (motion && motion.motionMs >= MOTION_MS_MIN)
+    return [...steps, { ...result, ...motion, phrase: result.phrase ?? phrase }];
+  if (shown || result.phrase) return [...steps, result];
+  return drafts.flatMap((step) => (step ? { ...step, motionMs: 0 } : []));
+}
+
+/** Returns a phrase for the rest of an action, and the last event that it is about. */
+function endingOf(passage: AnyPassage, rest: AnyPassage): [phrase?: string, last?: Entry] {
+  const verb = passage.action.do;
+  const [response, another] = rest.all('client.return');
+  if (another) return [EXCHANGE];
+  const reply = passage.all('net.send').findLast(({ event }) => event.to === response?.node);
+  if (response?.event.outcome === 'ok' && reply && reply.timeTicks <= rest.entries[0]!.timeTicks)
+    return [verb === 'put' ? ACKNOWLEDGES : 'The response travels to the client', response];
+  if (response || ((verb === 'put' || verb === 'get') && !passage.find('client.return')))
+    return [CLIENT_WAITS, response];
+  const [copy, vote] = [rest.all('raft.append').at(-1), rest.all('raft.vote').at(-1)];
+  if (copy && !rest.find('raft.role', ({ event }) => event.role === 'leader'))
+    return ['The leader replicates its log', copy];
+  if (vote || rest.find('sim.violation')) return [EXCHANGE];
+  if (rest.first > passage.first) return [];
+  if (verb === 'run') return ['The cluster keeps running'];
+  const isCut = (verb === 'isolate' || verb === 'partition') && rest.find('net.drop');
+  return isCut ? ['The partition blocks some messages'] : [];
+}
+
+/** Returns the motion of a last step that plays a passage up to an entry, and skips the remainder. */
+export function motionUntil(
+  { entries, first }: { entries: readonly Recorded<unknown>[]; first: number },
+  last: Recorded<unknown>,
+) {
+  return {
+    motionMs: Math.min(slowMotionMs(entries[0] ?? last, last), ENDING_MS_MAX),
+    weightOf: ({ index, timeTicks }: Recorded<unknown>) =>
+      index > last.index ? 0 : timeTicks - (entries[index - first - 1]?.timeTicks ?? timeTicks),
+  };
+}
