@@ -4,6 +4,7 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { EVENTS_MAX, run } from '../../../src/kit/play/history.ts';
 import { decodeLink } from '../../../src/kit/play/link.ts';
+import { leadersOf } from '../../../src/kit/worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../../src/kit/worlds/raft/actions.ts';
 import { crash, request, requestIn, restart, WAIT } from '../../../src/kit/worlds/raft/moves.ts';
 import { fieldsOf } from '../../../src/labs/world/messages.ts';
@@ -158,7 +159,7 @@ test('at the limit, the player says so and keeps the run', { tags: 'extended' },
   expectLinkToReplay(player);
 });
 
-test('a narrated put shows its request and its copies in flight, each under its sentence', () => {
+test('a narrated put shows its request and its copies in flight, each under its phrase', () => {
   const player = new RaftPlayer(five);
   const seen: string[] = [];
   player.act(request(1, 'a', '1'));
@@ -188,24 +189,22 @@ test.each(['toggle', 'pause', 'hold'] as const)(
   },
 );
 
-test('a pause between two narrated steps drops the earlier sentence', () => {
-  const player = new RaftPlayer(five);
-  player.act(crash(1));
-  frames(Infinity);
+test('a pause during an election announces no leader', () => {
+  const player = playerAfter(crash(1));
   player.act(WAIT);
-  while (!player.step || player.cursor <= player.step.end) frames(FRAME_MS);
+  while (!player.state.nodes.some(({ role }) => role === 'candidate')) frames(FRAME_MS);
+  frames(1000);
   player.toggle();
-  expect(captionText(player.caption)).toMatchInlineSnapshot(
-    `"There is no leader yet: D is still collecting the votes of term 2."`,
-  );
+  expect(leadersOf(player.state)).toEqual([]);
+  expect(captionText(player.caption)).toBe('The candidate needs a majority of votes');
 });
 
-test('a pause during a step keeps its sentence', () => {
+test('a pause during a step keeps its phrase', () => {
   const player = new RaftPlayer(five);
   player.act(request(1, 'a', '1'));
   frames(500);
   player.toggle();
-  expect(captionText(player.caption)).toMatchInlineSnapshot(`"The client sends a = 1 to A."`);
+  expect(captionText(player.caption)).toBe('The client sends its put to A');
 });
 
 function playerAfter(...actions: ClusterAction[]): RaftPlayer {

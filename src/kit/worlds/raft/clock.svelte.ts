@@ -86,7 +86,7 @@ export class Clock implements Driver {
   /** Shows a step's sentence for its reading time, or else describes the state. */
   remarkOn(step: Step | undefined): void {
     const caption = step?.caption ?? this.#describe(this.#player.state);
-    if (JSON.stringify(caption) !== JSON.stringify(this.#player.caption))
+    if (step || JSON.stringify(caption) !== JSON.stringify(this.#player.caption))
       this.#player.remark(caption, step);
     if (step) this.#unreadMs = readingMs(caption);
   }

@@ -24,6 +24,7 @@ import { partsOf, reachOf, situationOf } from './situation.ts';
 type Entry = Recorded<WorldEvent>;
 
 const WORD_LENGTH_MAX = 12;
+const SEND_MS = 2000;
 const BASIC_ON =
   'The servers now run the paper’s basic Raft: every timeout starts an election, and a cut-off leader doesn’t step down by itself.';
 const BASIC_OFF =
@@ -85,7 +86,8 @@ function causeOf(passage: ClusterPassage): { step: StepDraft; end: number } | un
   const appended = passage.find('raft.append', ({ index }) => index === end);
   const caption = sentence`The client sends ${requestText(at.event)} to ${letterOf(sent.to)}.`;
   const phrase = `The client sends its ${at.event.call} to ${letterOf(sent.to)}`;
-  return { step: { name: 'Send', caption, phrase, from: at, at: appended ?? end, code: at }, end };
+  const step = { name: 'Send', caption, phrase, at: appended ?? end, motionMs: SEND_MS, code: at };
+  return { step, end };
 }
 
 function requestText({ call, key, value }: Request): Caption {

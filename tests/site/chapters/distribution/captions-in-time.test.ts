@@ -1,4 +1,4 @@
-// The first frame of a sentence shows what the sentence describes, and messages can be followed.
+// A step's last frame shows what its sentence describes, and messages can be followed.
 
 import { expect, test } from 'vitest';
 import {
@@ -39,6 +39,10 @@ const act =
   (player: AnyPlayer) =>
     player.act(action);
 
+/** Returns the state at the end of a step. Steps count from 1, without details. */
+const stateAfter = <S>(frames: readonly Frame<S>[], step: number): S =>
+  frames.findLast((one) => one.step === step)!.state;
+
 const inFlight = ({ network }: Pick<ClusterState, 'network'>, name: string): MessageView[] =>
   network.messages.filter((one) => one.fate === 'flying' && one.name === name);
 
@@ -50,23 +54,23 @@ function shortestFlightMs(frames: readonly Frame<ClusterState>[], name: string):
   return FRAME_MS * Math.min(...[...ids].map((id) => seen.filter((one) => one.id === id).length));
 }
 
-test('distribution/commit: the leader, the commit and the balances are drawn before they are described', {
+test('distribution/commit: the leader, the commit and the balances are drawn by the end of their steps', {
   tags: 'extended',
 }, () => {
   const frames = framesOf(crashTransfer, (player) => player.actInstead([{ do: 'interrupt' }]));
-  const { database } = stateUnder(frames, 4);
+  const { database } = stateAfter(frames, 4);
   expect(balanceOn(database, 11, ACCOUNTS[0].key)).toBe(70);
-  expect(commitVersion(stateUnder(frames, 3).database)).toBeDefined();
+  expect(commitVersion(stateAfter(frames, 3).database)).toBeDefined();
   expect(frames[0]?.sentence).toMatchInlineSnapshot(
     `"The client sends both new balances to the leader, A."`,
   );
 });
 
-test('distribution/replica-lag: the record and the value are drawn before they are described', {
+test('distribution/replica-lag: the record and the value are drawn by the end of their steps', {
   tags: 'extended',
 }, () => {
   expect(stateUnder(framesOf(reload, act(RUN)), 2).logs[1]).toEqual(['Oslo', 'Rome']);
-  expect(stateUnder(framesOf(failover, act(RUN)), 3).calls[ANN]?.response).toMatchObject({
+  expect(stateAfter(framesOf(failover, act(RUN)), 3).calls[ANN]?.response).toMatchObject({
     value: 'Rome',
   });
 });

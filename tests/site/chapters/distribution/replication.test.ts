@@ -20,10 +20,12 @@ import {
 } from '../../../../src/chapters/distribution/replication/story.ts';
 import { cutOffRows } from '../../../../src/kit/draw/logs/layout.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
+import { captionText } from '../../../../src/kit/play/caption.ts';
 import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
 import { contentsOf } from '../../../../src/kit/worlds/raft/entries.ts';
 import { confirmedBy } from '../../../../src/kit/worlds/raft/scene.ts';
 import { captionFor } from '../../../support/captions.ts';
+import { played } from '../button-histories.ts';
 import { FRAME_MS, framesOf } from '../frames.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
@@ -98,6 +100,13 @@ describe('the figures of the page on replication', () => {
 });
 
 describe('the narration', () => {
+  /** Returns the sentences that Step shows for an exercise's last action, which include the details. */
+  const stepsAfter = (...actions: ClusterAction[]) =>
+    played(keepOne, [...keepOne.script, ...actions])
+      .steps()
+      .filter(({ action }) => action === actions.length)
+      .map(({ caption }) => captionText(caption));
+
   test('of the suggested press stops when a majority has the write', () => {
     expect(sentencesOf(replication, put('1'))).toMatchInlineSnapshot(`
       [
@@ -125,7 +134,7 @@ describe('the narration', () => {
     const stuck: ClusterAction = { do: 'disk', node: 3, fault: 'stuck', forTicks: 1_000 };
     const run = (ticks: number): ClusterAction => ({ do: 'run', ticks });
     // The last action ends before the election does, so no weightier event displaces its start.
-    expect(sentencesOf(keepOne, stuck, put('1'), run(400_000), run(50_000))).toMatchInlineSnapshot(`
+    expect(stepsAfter(stuck, put('1'), run(400_000), run(50_000))).toMatchInlineSnapshot(`
       [
         "C transfers leadership to D.",
         "C can’t write to its disk, so it steps down as leader.",
@@ -137,9 +146,7 @@ describe('the narration', () => {
   });
 
   test('of an exercise names the cause, the key events and the result', () => {
-    expect(
-      sentencesOf(keepOne, { do: 'isolate', node: 3, forTicks: 400_000 }),
-    ).toMatchInlineSnapshot(`
+    expect(stepsAfter({ do: 'isolate', node: 3, forTicks: 400_000 })).toMatchInlineSnapshot(`
       [
         "A partition separates C from A, B, D and E.",
         "D’s election timer has expired, so D asks for votes in term 2.",

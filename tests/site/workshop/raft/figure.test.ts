@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { captionText } from '../../../../src/kit/play/caption.ts';
+import { missingPhrases } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import { exampleOf } from '../../../../src/workshop/raft/examples/examples.ts';
@@ -166,4 +167,13 @@ test('the repair example does what its captions say', async () => {
     { term: 3, reach: 'committed', replacedTerm: 2 },
     { term: 2, kind: 'ghost' },
   ]);
+});
+
+test('playback shows each remark, and no row appears under the sentence of a later one', () => {
+  const scenario = scenarioOf(REPLAY);
+  const player = new Player(scenario);
+  expect(missingPhrases(scenario, player.run)).toEqual([]);
+  const steps = player.stepsOf(0);
+  expect(steps.map(({ caption }) => captionText(caption))).toContain('A note.');
+  for (const { phrase, motionMs } of steps) expect([phrase, motionMs]).toEqual([undefined, 0]);
 });
