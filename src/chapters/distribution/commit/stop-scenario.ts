@@ -58,8 +58,8 @@ function narrate(passage: DatabasePassage): StepDrafts {
   if (setup === SETUP.length - 1)
     return [{ caption: 'Ann’s account is on S1 and S2, and Bob’s is on S3 and S4.', motionMs: 0 }];
   if (setup >= 0) return [];
-  const steps = narrateDatabase(passage);
-  const status = { ...steps.pop(), caption: statusOf(after), focus: 'total', code: 'summary' };
+  const steps = narrateDatabase(passage).slice(0, -1);
+  const status = { caption: statusOf(after), focus: 'total', motionMs: 0 };
   if (whole !== JSON.stringify({ ...TRANSFER, forTicks: action.forTicks }))
     return [...steps, status];
   const caption = `The client starts to transfer $${AMOUNT} from Ann to Bob.`;

@@ -151,20 +151,23 @@ export function narrateSecondVote(
     {
       caption:
         'C asks for votes in term 1. With the honest disk, B refuses, because it has already voted.',
-      phrase: 'In both clusters, C asks for votes',
       at: refused,
+      motionMs: 0,
       focus: focus[0],
     },
     {
       caption: 'With the disk that lied, B votes a second time in term 1.',
-      phrase: 'With the honest disk, B has refused',
-      motionMs: STEP_MS,
+      phrase: 'In the other cluster, C requests votes',
+      from: passage.find(
+        'raft.role',
+        ({ event }) => event.side === 1 && event.role === 'candidate',
+      ),
       at: granted,
       focus: focus[1],
     },
     {
       caption: `With the disk that lied, B voted twice, so ${lettersText(leaders)} now both lead term 1. With honest disks, the next leader needed a new term.`,
-      phrase: 'With the lying disk, B votes again',
+      phrase: 'B has forgotten, so it votes again',
       ...motionUntil(passage.slice(granted.index), won),
       focus: leaders.map((id) => `side-1-node-${id}`),
     },

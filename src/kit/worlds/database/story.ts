@@ -1,14 +1,13 @@
 // The default narration of a database action: what the reader did, the most important events that
-// followed, and the state in which the database is left.
+// followed, and the state in which the database is left. It suits a drawing in which nothing travels.
 
 import type { Recorded } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
-import { endOfDraft, keySteps, type Passage, type StepDraft } from '../../play/steps.ts';
+import { keySteps, type Passage, type StepDraft, type StepDrafts } from '../../play/steps.ts';
 import { plural } from '../../ui/format.ts';
 import { isClient, letterOf } from '../nodes.ts';
 import { leadersOf } from '../projections/cluster.ts';
 import { VIOLATED } from '../raft/actions.ts';
-import { motionUntil } from '../raft/ending.ts';
 import { msText } from '../time.ts';
 import type { DatabaseAction } from './actions.ts';
 import { keysText } from './key-range.ts';
@@ -48,20 +47,13 @@ const WEIGHTS: Partial<Record<DatabaseWorldEvent['type'], number>> = {
 const WEIGHT_MAX = 9;
 const KEY_STEPS_MAX = 3;
 
-export function narrateDatabase(passage: DatabasePassage): StepDraft[] {
+export function narrateDatabase(passage: DatabasePassage): StepDrafts {
   const effect = effectOf(passage);
   const stepAt = (entry: Entry) =>
     entry === effect ? effectStep(passage, entry) : keyStep(passage, entry);
   const steps = keySteps(passage, stepAt, KEY_STEPS_MAX);
-  const rest = passage.slice(steps.map(endOfDraft).at(-1) ?? passage.first);
-  const end = rest.all('transaction.end').at(-1);
-  const motion = end && {
-    phrase: 'The client waits for its transaction',
-    ...motionUntil(rest, end),
-  };
-  return [...steps, { code: 'summary', ...outcomeOf(passage), ...motion }].map((step) =>
-    step.phrase ? step : { ...step, motionMs: 0 },
-  );
+  const result = { code: 'summary', ...outcomeOf(passage) };
+  return [...steps, result].map((step) => ({ ...step, motionMs: 0 }));
 }
 
 /** A crash is narrated by its consequence for the database. */
@@ -95,7 +87,6 @@ function keyStep(passage: DatabasePassage, entry: Entry): KeyStep | undefined {
   if (event.type === 'raft.role' && event.role === 'leader')
     return {
       caption: `${letterOf(node)} wins an election and becomes the leader.`,
-      phrase: 'Only a majority can elect a leader',
       focus,
       weight: 5,
     };

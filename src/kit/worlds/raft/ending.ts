@@ -7,12 +7,13 @@ import type { ClusterState } from '../projections/cluster.ts';
 import { slowMotionMs } from '../time.ts';
 import type { ClusterAction } from './actions.ts';
 import type { PairState } from './narrate-pair.ts';
-import { CLIENT_WAITS, EXCHANGE, MOTION_MS_MIN, withPhrases } from './phrases.ts';
+import { CLIENT_WAITS, MOTION_MS_MIN, withPhrases } from './phrases.ts';
 
 type Entry = Recorded<WorldEvent>;
 type AnyPassage = Passage<ClusterAction, ClusterState | PairState, WorldEvent>;
 
 const ENDING_MS_MAX = 2000;
+const EXCHANGE = 'The servers exchange messages';
 const ACKNOWLEDGES = 'The leader acknowledges the committed write';
 
 /** Like `withPhrases`, for any action. If nothing moves, the steps keep their sentences. */

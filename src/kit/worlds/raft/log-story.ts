@@ -24,7 +24,8 @@ import { partsOf, reachOf, situationOf } from './situation.ts';
 type Entry = Recorded<WorldEvent>;
 
 const WORD_LENGTH_MAX = 12;
-const SEND_MS = 2000;
+/** The time for which a request, and then each of its copies, is in flight. */
+const FLIGHT_MS = 2000;
 const BASIC_ON =
   'The servers now run the paper’s basic Raft: every timeout starts an election, and a cut-off leader doesn’t step down by itself.';
 const BASIC_OFF =
@@ -49,7 +50,8 @@ export function narrateLogMap(passage: ClusterPassage): StepDraft[] {
     if (at !== cause?.step.at) return step;
     // The copies of the reader's write travel in the step that sends them.
     const phrase = `${letterOf(at.node)} appends it, and needs a majority`;
-    return { ...step, phrase, code: step.code ?? at, at: all[nth + 1]?.[0].index ?? passage.end };
+    const end = all[nth + 1]?.[0].index ?? passage.end;
+    return { ...step, phrase, motionMs: 2 * FLIGHT_MS, code: step.code ?? at, at: end };
   });
   const told = cause ? [cause.step, ...steps] : steps;
   return withEnding(passage, [...told.map(withName), { name: 'Result', ...resultOf(passage) }]);
@@ -86,7 +88,14 @@ function causeOf(passage: ClusterPassage): { step: StepDraft; end: number } | un
   const appended = passage.find('raft.append', ({ index }) => index === end);
   const caption = sentence`The client sends ${requestText(at.event)} to ${letterOf(sent.to)}.`;
   const phrase = `The client sends its ${at.event.call} to ${letterOf(sent.to)}`;
-  const step = { name: 'Send', caption, phrase, at: appended ?? end, motionMs: SEND_MS, code: at };
+  const step = {
+    name: 'Send',
+    caption,
+    phrase,
+    at: appended ?? end,
+    motionMs: FLIGHT_MS,
+    code: at,
+  };
   return { step, end };
 }
 

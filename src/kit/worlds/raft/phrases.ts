@@ -33,8 +33,6 @@ const PHRASES: Partial<Record<WorldEvent['type'], string>> = {
   'raft.commit': 'The entry needs copies on a majority',
   'raft.reject': 'The servers compare their logs',
 };
-export const EXCHANGE = 'The servers exchange messages';
-const LEAD_UP = { name: 'Wait', caption: `${EXCHANGE}.`, phrase: EXCHANGE, code: 'summary' };
 
 /** @param startTicks the time on display, if the wait for the action's first event plays too */
 export function withPhrases<S, E extends AnyEvent>(
@@ -46,7 +44,9 @@ export function withPhrases<S, E extends AnyEvent>(
   const played: StepDraft[] = [];
   return steps.flatMap((step, nth): StepDraft | StepDraft[] => {
     const previous = played.at(-1) ?? { caption: '', at: passage.first };
-    const span = spanOf(passage, previous, step) as readonly Recorded<unknown>[] as Entry[];
+    // The span begins with the event that is on display when the step begins.
+    const shown = step.from?.index ?? Math.max((endOfDraft(previous) ?? 0) - 1, passage.first);
+    const span = passage.slice(shown, endOfDraft(step)).entries as unknown as Entry[];
     const start = startTicks && !step.from && !played[0] ? { timeTicks: startTicks } : span[0];
     const motionMs = start ? Math.min(slowMotionMs(start, span.at(-1) ?? start), MOTION_MS_MAX) : 0;
     const moves = motionMs >= MOTION_MS_MIN;
@@ -57,25 +57,25 @@ export function withPhrases<S, E extends AnyEvent>(
     const isLoss = !step.phrase && endsInLoss(step);
     if (room === 0 || !(phrase || isLoss)) return { ...step, isDetail: true };
     const told: StepDraft[] = [isLoss ? { ...step, motionMs: 0 } : paced];
-    if (isLoss && moves && !endsInLoss(previous)) {
-      const at = span.find(({ timeTicks }) => timeTicks === span.at(-1)!.timeTicks)!.index;
-      const hasRoom = room > steps.slice(nth, -1).filter(({ isDetail }) => !isDetail).length;
-      const isNew = at > (endOfDraft(steps[nth - 1] ?? previous) ?? 0);
-      if (hasRoom && isNew) told.unshift({ ...LEAD_UP, at, motionMs, focus: step.focus });
-    }
+    const hasRoom = room > steps.slice(nth, -1).filter(({ isDetail }) => !isDetail).length;
+    if (isLoss && hasRoom && !endsInLoss(previous))
+      told.unshift(...leadUp(span, endOfDraft(steps[nth - 1] ?? previous), step.focus));
     played.push(...told);
     return told;
   });
 }
 
-/** Returns the entries that a step plays, after the one that is on display when it begins. */
-function spanOf<S, E extends AnyEvent>(
-  passage: Passage<unknown, S, E>,
-  previous: StepDraft,
-  step: StepDraft,
-): readonly Recorded<E>[] {
-  const shown = step.from?.index ?? Math.max((endOfDraft(previous) ?? 0) - 1, passage.first);
-  return passage.slice(shown, endOfDraft(step)).entries;
+/** Returns a step for the flight of the message that ends a span, unless an earlier step has it. */
+function leadUp(span: Entry[], reached = 0, focus: StepDraft['focus']): StepDraft[] {
+  const { timeTicks, node } = span.at(-1) ?? {};
+  const from = span.find(
+    ({ event }) =>
+      event.type === 'net.send' && event.to === node && event.arrivesAtTicks === timeTicks,
+  );
+  const at = span.find((one) => one.timeTicks === timeTicks)?.index ?? 0;
+  if (!from || !node || at <= reached) return [];
+  const phrase = `${letterOf(from.node)} sends a message to ${letterOf(node)}`;
+  return [{ name: 'Send', caption: `${phrase}.`, phrase, from, at, focus, code: 'summary' }];
 }
 
 /** Describes the time between two steps. */
