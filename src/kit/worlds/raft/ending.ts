@@ -6,7 +6,7 @@ import { endOfDraft, type Passage, type StepDraft, type StepDrafts } from '../..
 import type { ClusterState } from '../projections/cluster.ts';
 import { slowMotionMs } from '../time.ts';
 import type { ClusterAction } from './actions.ts';
-import type { PairState } from './narrate-pair.ts';
+import type { PairPassage, PairState } from './narrate-pair.ts';
 import { CLIENT_WAITS, MOTION_MS_MIN, withPhrases } from './phrases.ts';
 
 type Entry = Recorded<WorldEvent>;
@@ -17,7 +17,8 @@ const EXCHANGE = 'The servers exchange messages';
 const ACKNOWLEDGES = 'The leader acknowledges the committed write';
 
 /** Like `withPhrases`, for any action. If nothing moves, the steps keep their sentences. */
-export function withEnding(passage: AnyPassage, drafts: StepDrafts): StepDraft[] {
+export function withEnding(given: AnyPassage | PairPassage, drafts: StepDrafts): StepDraft[] {
+  const passage = given as AnyPassage;
   const { action, before } = passage;
   const { nowTicks } = 'sides' in before ? before.sides[0] : before;
   const steps = withPhrases(passage, drafts, action.do === 'run' ? nowTicks : undefined);
@@ -33,7 +34,10 @@ export function withEnding(passage: AnyPassage, drafts: StepDrafts): StepDraft[]
 }
 
 /** Returns a phrase for the rest of an action, and the last event that it is about. */
-function endingOf(passage: AnyPassage, rest: AnyPassage): [phrase?: string, last?: Entry] {
+function endingOf(
+  passage: AnyPassage,
+  rest: AnyPassage,
+): [phrase?: string, last?: Entry | undefined] {
   const verb = passage.action.do;
   const [response, another] = rest.all('client.return');
   if (another) return [EXCHANGE];
