@@ -179,7 +179,8 @@ test('the suggested button stops the clock, so that its lesson waits for the rea
   expect(await isRunning()).toBe(true);
   await figure.locator('[data-primary]').click();
   expect(await isRunning()).toBe(false);
-  await expectCaptionAfter(captionOf(figure), five, [{ do: 'put', key: 'crab' }], 1);
+  await toTheEnd(figure);
+  await expectCaptionAfter(captionOf(figure), five, [{ do: 'put', key: 'crab' }]);
 });
 
 /** Opens the lab at the end of these actions. */

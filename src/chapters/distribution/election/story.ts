@@ -81,8 +81,7 @@ export function statusOf(state: ClusterState, node: NodeView): string {
 /** The immediate effect of a press is never a detail, because it is the clock's first caption. */
 export function narrate(passage: ClusterPassage): StepDrafts {
   const drafts = stepsOf(passage);
-  const [first] = drafts;
-  const isEffect = (step: StepDraft) => isAtOnce(passage.action) && step.at === first?.at;
+  const isEffect = (step: StepDraft) => isAtOnce(passage.action) && step.at === drafts[0]?.at;
   return withEnding(passage, drafts).map((step) =>
     step.isDetail && isEffect(step) ? { ...step, isDetail: false, motionMs: 0 } : step,
   );

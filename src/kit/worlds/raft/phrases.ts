@@ -95,7 +95,6 @@ function phraseOf(previous: StepDraft, step: StepDraft, span: Entry[]): string |
     return `The read ${event.lease ? 'must reach the leader' : 'needs a majority’s confirmation'}`;
   if (event && PHRASES[event.type]) return PHRASES[event.type];
   if (last?.role === 'candidate' && !takes('leader')) return 'No candidate has a majority yet';
-  if (last?.role === 'pre-candidate' && next) return `${last.name} asks for pre-votes`;
   if (next?.reason === 'transfer') return `The leader hands over to ${next.name}`;
   if (next?.role === 'follower')
     return next.reason === 'lost quorum'
