@@ -12,7 +12,7 @@ import { CLIENT_WAITS, MOTION_MS_MIN, withPhrases } from './phrases.ts';
 type Entry = Recorded<WorldEvent>;
 type AnyPassage = Passage<ClusterAction, ClusterState | PairState, WorldEvent>;
 
-const ENDING_MS_MAX = 2000;
+const ENDING_MS = 2000; // as long as its phrase is shown
 const EXCHANGE = 'The servers exchange messages';
 const ACKNOWLEDGES = 'The leader acknowledges the committed write';
 
@@ -26,9 +26,9 @@ export function withEnding(given: AnyPassage | PairPassage, drafts: StepDrafts):
   const shown = steps.findLast(({ isDetail }) => !isDetail);
   const rest = passage.slice((shown && endOfDraft(shown)) ?? passage.first);
   const [phrase, last = rest.entries.at(-1)] = endingOf(passage, rest);
-  const motion = phrase && last && !result.from ? motionUntil(rest, last) : undefined;
-  if (motion && motion.motionMs >= MOTION_MS_MIN)
-    return [...steps, { ...result, ...motion, phrase: result.phrase ?? phrase }];
+  const moves = last && slowMotionMs(rest.entries[0] ?? last, last) >= MOTION_MS_MIN;
+  if (phrase && moves && !result.from)
+    return [...steps, { ...result, ...motionUntil(rest, last), phrase: result.phrase ?? phrase }];
   if (shown || result.phrase) return [...steps, result];
   return drafts.flatMap((step) => (step ? { ...step, motionMs: 0 } : []));
 }
@@ -62,7 +62,7 @@ export function motionUntil(
   last: Recorded<unknown>,
 ) {
   return {
-    motionMs: Math.min(slowMotionMs(entries[0] ?? last, last), ENDING_MS_MAX),
+    motionMs: ENDING_MS,
     weightOf: ({ index, timeTicks }: Recorded<unknown>) =>
       index > last.index ? 0 : timeTicks - (entries[index - first - 1]?.timeTicks ?? timeTicks),
   };
