@@ -1,5 +1,5 @@
 // The default narration of a database action: what the reader did, the most important events that
-// followed, and the state in which the database is left.
+// followed, and the state in which the database is left. It suits a drawing in which nothing travels.
 
 import type { Recorded } from '../../engine.ts';
 import type { Caption } from '../../play/caption.ts';
@@ -51,7 +51,9 @@ export function narrateDatabase(passage: DatabasePassage): StepDrafts {
   const effect = effectOf(passage);
   const stepAt = (entry: Entry) =>
     entry === effect ? effectStep(passage, entry) : keyStep(passage, entry);
-  return [...keySteps(passage, stepAt, KEY_STEPS_MAX), { code: 'summary', ...outcomeOf(passage) }];
+  const steps = keySteps(passage, stepAt, KEY_STEPS_MAX);
+  const result = { code: 'summary', ...outcomeOf(passage) };
+  return [...steps, result].map((step) => ({ ...step, motionMs: 0 }));
 }
 
 /** A crash is narrated by its consequence for the database. */
