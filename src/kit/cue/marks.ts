@@ -56,7 +56,7 @@ export function isShowing(player: AnyPlayer, plan: CuePlan, isStage: boolean): b
     if (step?.index !== index || step.count !== count) return false;
     if (isSame(actions.slice(0, step.action + 1), plan.history.actions.slice(0, action + 1)))
       return true;
-    if (!isStage || scenario.ticksPerMs) return false;
+    if (!isStage || scenario.isInVirtualTime) return false;
     const [shown, planned] = [actions[step.action], plan.history.actions[action]];
     return isCued ? isSame([shown], [planned]) : shown?.do === planned?.do;
   });

@@ -7,6 +7,9 @@
 
 import type { SpanKind } from '../engine.ts';
 
+/** The time that the eye needs to move to a new caption. */
+export const GLANCE_MS = 500;
+
 /** A concept with its own color and symbol. */
 export type Concept =
   | 'volatile'

@@ -4,12 +4,11 @@
 // On failure, each function throws an Error that names the violated property and its position.
 
 import { Fold } from '../engine.ts';
-import { captionOf, captionText } from './caption.ts';
+import { captionOf, captionText, GLANCE_MS } from './caption.ts';
 import { actionsAt, type History, isCut, type Run, run, scriptOf } from './history.ts';
 import { decodeLink, encodeLink } from './link.ts';
 import { Motion } from './motion.ts';
 import { Narration } from './narration.ts';
-import { GLANCE_MS } from './pace.ts';
 import type { AnyAction, AnyEvent, Scenario } from './scenario.ts';
 import { type HashMemory, stateHash } from './state-hash.ts';
 import { endOfDraft, STEPS_MAX } from './steps.ts';

@@ -166,6 +166,6 @@ export class Narration<W, A extends AnyAction, S, E extends AnyEvent> {
     if (action < spans.length - 1 || !entry) return undefined;
     const { first, end } = this.#spanOf(action);
     if (first === end) return { caption: 'That action changes nothing here.', code: 'nothing' };
-    return { caption: this.captionAt(entries.length), at: entry };
+    return { caption: this.captionAt(entries.length), at: entry, motionMs: 0 };
   }
 }

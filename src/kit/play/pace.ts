@@ -1,12 +1,10 @@
 // Playback timing. A step with a phrase takes two seconds, or as long as its motion. Any other step
 // is over at a glance, and its sentence then stays long enough to read.
 
-import { type Caption, captionText } from './caption.ts';
+import { type Caption, captionText, GLANCE_MS } from './caption.ts';
 import type { Step } from './steps.ts';
 
 const WORDS_PER_MINUTE = 240;
-/** The time that the eye needs to move to a new sentence. */
-export const GLANCE_MS = 500;
 /** Even the shortest sentence leaves time to look at the drawing. */
 const READING_MS_MIN = 2000;
 /** A step with few events shows each for this long. */

@@ -10,13 +10,12 @@
 
 import { Fold, type Recorded } from '../engine.ts';
 import { markOf } from '../events/marks.ts';
-import { type Caption, captionOf, captionText } from './caption.ts';
+import { type Caption, captionOf, captionText, GLANCE_MS } from './caption.ts';
 import { type ActionSpan, type History, isScript, type Run, run, scriptOf } from './history.ts';
 import type { FinePosition } from './link.ts';
 import { type Moment, poseOf } from './moment.ts';
 import { type Manner, Motion } from './motion.ts';
 import { Narration } from './narration.ts';
-import { GLANCE_MS } from './pace.ts';
 import { type Mark, Playback } from './playback.svelte.ts';
 import { whyEnded } from './press.ts';
 import { type Brief, Repeats } from './repeats.ts';

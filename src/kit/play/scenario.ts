@@ -111,11 +111,8 @@ export interface Scenario<World, A extends AnyAction, State, E extends AnyEvent 
   atOnce?(action: A): boolean;
   /** Reports whether a repeat of the action plays in full, so that the reader can interrupt it. */
   keepsPace?(action: A): boolean;
-  /**
-   * Virtual ticks per millisecond of playback, before a step is fitted to its sentence. If absent,
-   * a step's events play at equal intervals.
-   */
-  readonly ticksPerMs?: number;
+  /** Set if a step's events play in proportion to their times, instead of at equal intervals. */
+  readonly isInVirtualTime?: boolean;
 
   readonly initial: State;
   readonly project: Projection<State, Recorded<E>>;

@@ -16,7 +16,7 @@
 import type { Recorded } from '../engine.ts';
 import type { AnyEvent } from './action.ts';
 import type { Caption, CaptionSource } from './caption.ts';
-import { GLANCE_MS } from './pace.ts';
+import { GLANCE_MS } from './caption.ts';
 
 export const STEPS_MAX = 5;
 

@@ -75,7 +75,7 @@ function reveal(row: HTMLElement): () => void {
   {/if}
   <button class="action figure-enlarge" type="button" onclick={enlarge}>Full screen</button>
   <span class="transport-count">
-    Event {player.cursor} of {player.length}{#if player.scenario.ticksPerMs}, at {(
+    Event {player.cursor} of {player.length}{#if player.scenario.isInVirtualTime}, at {(
         (player.entry?.timeTicks ?? 0) / 1000
       ).toFixed(1)} ms{/if}
   </span>

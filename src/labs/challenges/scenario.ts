@@ -18,7 +18,6 @@ export type BankScenario = Scenario<BankWorld, Move, BankState, BankEvent>;
 
 /** An attempt is the reader's work, so its link opens even after the servers have changed. */
 const CHALLENGE_VERSION = 3;
-const TICKS_PER_PLAYED_MS = 60;
 
 export function bankScenario(
   id: string,
@@ -32,7 +31,7 @@ export function bankScenario(
     actions: MOVES,
     create: (context) =>
       recording && !context.isInspected ? recordedBank(recording, context) : takeBank(context, off),
-    ticksPerMs: TICKS_PER_PLAYED_MS,
+    isInVirtualTime: true,
     initial: recording?.initial ?? openedState(),
     project: projectBank,
     opening,

@@ -3,7 +3,7 @@
 
 import type { Recorded } from '../../kit/engine.ts';
 import type { Descriptions } from '../../kit/events/description.ts';
-import { GLANCE_MS } from '../../kit/play/pace.ts';
+import { GLANCE_MS } from '../../kit/play/caption.ts';
 import { keySteps, type Passage, type StepDraft, type StepDrafts } from '../../kit/play/steps.ts';
 import { listText } from '../../kit/ui/format.ts';
 import type { Request } from './audit.ts';

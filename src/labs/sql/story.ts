@@ -1,8 +1,7 @@
 // Divides an action of the lab into steps.
 
 import type { Recorded } from '../../kit/engine.ts';
-import { captionText } from '../../kit/play/caption.ts';
-import { GLANCE_MS } from '../../kit/play/pace.ts';
+import { captionText, GLANCE_MS } from '../../kit/play/caption.ts';
 import { type Passage, STEPS_MAX, type StepDraft } from '../../kit/play/steps.ts';
 import { grouped, listText } from '../../kit/ui/format.ts';
 import { counted, durationText } from './counted.ts';

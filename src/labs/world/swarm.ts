@@ -39,7 +39,6 @@ function figureOf(scenario: SwarmScenario): ClusterScenario {
     opening: `${SWARM_TITLES.get(name)} (${name}): ${purpose}.`,
     prompt: `${SWARM_TITLES.get(name)}. The run has already happened: use Back or the slider to see its faults, or continue it.`,
     buttons: ['heal'],
-    ticksPerMs: 400,
   });
 }
 

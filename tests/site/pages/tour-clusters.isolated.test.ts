@@ -9,13 +9,8 @@ import type { ClusterState } from '../../../src/kit/worlds/projections/cluster.t
 import { outliveLeader, replicateWrite } from '../../../src/site/tour/cluster-scenes.ts';
 import { DEFAULT_WRITE, type Scene } from '../../../src/site/tour/scene.ts';
 
-// This project does not compile Svelte, and the test needs only a scene's scenario.
+// Node cannot load a component.
 vi.mock('../../../src/kit/draw/logs/LogMap.svelte', () => ({ default: {} }));
-vi.mock('../../../src/kit/play/player.svelte.ts', () => ({
-  Player: function Player(scenario: unknown) {
-    return { scenario };
-  },
-}));
 
 /** Makes every press, and returns a function that finds the state at which a phrase appears. */
 function play({ player: { scenario }, presses }: Scene): (phrase: string) => ClusterState {

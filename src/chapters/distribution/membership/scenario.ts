@@ -221,7 +221,6 @@ export const byHand: ClusterScenario = {
     ),
     watch: raftInvariants(),
     script: started,
-    ticksPerMs: 16,
     opening: TASK,
     prompt: TASK,
     narrate: narrateMove,

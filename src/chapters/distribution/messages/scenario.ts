@@ -9,9 +9,6 @@ import { type MessagesState, NOTHING_SENT, projectMessages } from './projection.
 import { DETECTOR_EVENTS, narrate } from './story.ts';
 import { C, type MessagesEvent, MessagesWorld } from './world.ts';
 
-/** Virtual ticks per millisecond of playback, so that a heartbeat period lasts one second. */
-const TICKS_PER_PLAYED_MS = 50;
-
 const ON_C = { node: C, forTicks: FOR_TICKS };
 
 export const PAUSE: MessagesAction = { do: 'pause', ...ON_C };
@@ -55,7 +52,7 @@ export const messages = defineScenario<MessagesWorld, MessagesAction, MessagesSt
     actions: { parse: parseMessages, label: labelMessages },
     shorten: shortenCluster,
     atOnce: (action) => action.do !== 'run',
-    ticksPerMs: TICKS_PER_PLAYED_MS,
+    isInVirtualTime: true,
     initial: NOTHING_SENT,
     project: projectMessages,
     opening: 'Three servers are about to start sending heartbeats to each other.',

@@ -64,7 +64,7 @@ function scenarioOf(
       if (action.do === 'run') cluster.run();
       world.nowTicks = cluster.simulator.nowTicks;
     },
-    ticksPerMs: 20,
+    isInVirtualTime: true,
     initial: startOf(first),
     project: projectTrial,
     opening,

@@ -75,7 +75,7 @@ export const groupCommit = defineScenario<GroupWorld, GroupAction, GroupState, G
   cutPower: (world) => world.cutPower(),
   keepsPace: (action) => action.do === 'serve',
   // Each step sets its own duration, so the rate only selects virtual time.
-  ticksPerMs: 1,
+  isInVirtualTime: true,
 
   initial: NO_GROUPS,
   project: projectGroups,

@@ -3,7 +3,7 @@
 
 import { compareBytes, utf8 } from '../../../kit/engine.ts';
 import { oneOf } from '../../../kit/play/action-schema.ts';
-import { GLANCE_MS } from '../../../kit/play/pace.ts';
+import { GLANCE_MS } from '../../../kit/play/caption.ts';
 import { type Context, defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';

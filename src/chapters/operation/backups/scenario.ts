@@ -69,8 +69,6 @@ function shopScenario(day: Day, own: Partial<Definition> & { id: string }): Shop
     initial: EMPTY_VIEW,
     project: (_, { event }) => event.view,
     opening: 'The cluster is about to take its nightly backup.',
-    prologue: ({ entries, describe }) =>
-      entries.slice(-1).map((at) => ({ caption: describe(at), at, motionMs: 0 })),
     events: SHOP_EVENTS,
     ...own,
   });

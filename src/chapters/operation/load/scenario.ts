@@ -80,7 +80,7 @@ export function loadScenario(id: string, script: LoadAction, opening: string): L
         yield;
       }
     },
-    ticksPerMs: 300,
+    isInVirtualTime: true,
     initial: begun(script),
     project,
     narrate,

@@ -17,6 +17,5 @@ export function bugScenario(id: string, make: MakeSwarm): ClusterScenario {
     script: [{ do: 'run', ticks: 400 * TICKS_PER_MS }],
     opening: 'Three servers are about to start on an engine that is missing one rule.',
     buttons: ['run', 'heal'],
-    ticksPerMs: 100,
   });
 }

@@ -53,7 +53,6 @@ export function pastBugScenario({ make, ...options }: PastBugOptions): ClusterSc
       make(THREE, drawSwarm(context.seed, THREE), { ...context, describe: nameSent }),
     buttons: ['run', 'put', 'get'],
     forTicks: 1_000 * TICKS_PER_MS,
-    ticksPerMs: 400,
     poster: (entries) => entries.findLastIndex(isUnanswered) + 1,
   });
 }

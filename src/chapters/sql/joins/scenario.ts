@@ -24,7 +24,7 @@ export const roundTrips = defineScenario<PageWorld, LoadAction, PageState, PageE
     load: { label: ({ method }) => `Use a ${method}`, fields: { method: oneOf(METHOD_NAMES) } },
   },
   create: (context) => new PageWorld(context),
-  ticksPerMs: 1,
+  isInVirtualTime: true,
   initial: INITIAL,
   project,
   buttons: ({ traffic }) =>

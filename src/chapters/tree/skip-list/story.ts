@@ -3,8 +3,8 @@
 import { utf8 } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Caption, CaptionSource } from '../../../kit/play/caption.ts';
+import { GLANCE_MS } from '../../../kit/play/caption.ts';
 import { fullCaption } from '../../../kit/play/full.ts';
-import { GLANCE_MS } from '../../../kit/play/pace.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import {
   endOfDraft,

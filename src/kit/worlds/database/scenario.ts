@@ -40,8 +40,7 @@ type Overrides =
   | 'label'
   | 'narrate'
   | 'poster'
-  | 'prompt'
-  | 'ticksPerMs';
+  | 'prompt';
 
 export interface DatabaseScenarioOptions
   extends DatabaseOptions,
@@ -49,7 +48,6 @@ export interface DatabaseScenarioOptions
   readonly id: string;
 }
 
-const TICKS_PER_PLAYED_MS = 30;
 const WAIT: DatabaseAction = { do: 'run', ticks: ms(300) };
 
 /** By default, the only button runs more time, and `narrateDatabase` narrates every action. */
@@ -66,7 +64,7 @@ export function databaseScenario(options: DatabaseScenarioOptions): DatabaseScen
     shorten: shortenCluster,
     atOnce: ({ do: verb }) => verb !== 'run' && verb !== 'stage',
     ended: ({ cluster }) => cluster.violation && VIOLATED,
-    ticksPerMs: options.ticksPerMs ?? TICKS_PER_PLAYED_MS,
+    isInVirtualTime: true,
     ...databaseProjection(databaseNodes(options)),
     narrate: options.narrate ?? narrateDatabase,
     events: LOOK_EVENTS,

@@ -44,13 +44,10 @@ export interface PairOptions {
   readonly opening?: CaptionSource;
   readonly sides: readonly [PairSide, PairSide];
   readonly buttons?: readonly ClusterAction[];
-  readonly ticksPerMs?: number;
   readonly prompt?: PairScenario['prompt'];
 }
 
 export type PairScenario = Scenario<PairWorld, ClusterAction, PairState, PairEvent>;
-
-const TICKS_PER_PLAYED_MS = 80;
 
 export function pairScenario(options: PairOptions): PairScenario {
   const { id, seed = 1, script = [], opening, sides, prompt } = options;
@@ -67,7 +64,7 @@ export function pairScenario(options: PairOptions): PairScenario {
     shorten: shortenCluster,
     atOnce: isAtOnce,
     ended: ({ sides }) => (sides.some(({ violation }) => violation) ? VIOLATED : undefined),
-    ticksPerMs: options.ticksPerMs ?? TICKS_PER_PLAYED_MS,
+    isInVirtualTime: true,
     initial: { sides: [projections[0].initial, projections[1].initial] },
     project: ({ sides: [left, right] }, entry) =>
       entry.event.side === 0

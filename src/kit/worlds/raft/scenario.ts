@@ -20,7 +20,7 @@
 // the final state.
 //
 // 1. The state is always a `ClusterState`, whichever part of it the figure shows.
-// 2. Playback follows virtual time, at `ticksPerMs` ticks per real millisecond.
+// 2. Playback follows virtual time.
 // 3. An action in the middle of a run forks the run at that exact step.
 // 4. Custom buttons are actions (`buttons: [{ do: 'crash', node: 1, forTicks: 300_000 }]`).
 //    `forTicks` is the virtual time that runs afterward, so that the effect is visible.
@@ -66,10 +66,6 @@ export interface ClusterOptions extends ClusterSetup {
   readonly opening?: CaptionSource;
   /** Default: run, put, get, isolate leader, heal. */
   readonly buttons?: readonly (ButtonName | ClusterAction)[];
-  /**
-   * Virtual ticks per millisecond of playback. With the default of 60, an election takes seconds.
-   */
-  readonly ticksPerMs?: number;
   /** The virtual time that runs after each button press. Defaults to 400 ms. */
   readonly forTicks?: number;
   /** Set if a clock (clock.svelte.ts) lengthens the run, which then grows without a replay. */
@@ -81,7 +77,6 @@ export interface ClusterOptions extends ClusterSetup {
 }
 
 const FOR_TICKS = 400 * TICKS_PER_MS;
-const TICKS_PER_PLAYED_MS = 60;
 const BUTTONS = ['run', 'put', 'get', 'isolate leader', 'heal'] as const;
 
 export function clusterScenario(options: ClusterOptions): ClusterScenario {
@@ -98,7 +93,7 @@ export function clusterScenario(options: ClusterOptions): ClusterScenario {
     shorten: shortenCluster,
     atOnce: isAtOnce,
     ended: ({ violation }) => violation && VIOLATED,
-    ticksPerMs: options.ticksPerMs ?? TICKS_PER_PLAYED_MS,
+    isInVirtualTime: true,
     initial,
     project,
     ...(opening && { opening }),

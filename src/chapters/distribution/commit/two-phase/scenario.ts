@@ -14,7 +14,7 @@ import {
   WAIT,
 } from './actions.ts';
 import { INITIAL, isDown, isQuiet, project, type TwoPhaseState } from './projection.ts';
-import { narrateTwoPhase, TICKS_PER_PLAYED_MS } from './story.ts';
+import { narrateTwoPhase } from './story.ts';
 import { type FigureEvent, type TwoPhaseAction, TwoPhaseWorld } from './world.ts';
 
 export const START: TwoPhaseAction = { do: 'run', ticks: ms(50) };
@@ -36,7 +36,7 @@ export const twoPhase = defineScenario<TwoPhaseWorld, TwoPhaseAction, TwoPhaseSt
   actions: { parse: parseTwoPhase, label: labelTwoPhase },
   shorten: shortenCluster,
   atOnce: (action) => action.do !== 'run' && action.do !== 'pay',
-  ticksPerMs: TICKS_PER_PLAYED_MS,
+  isInVirtualTime: true,
   initial: INITIAL,
   project,
   opening:

@@ -12,7 +12,7 @@ type TwoPhasePassage = Passage<TwoPhaseAction, TwoPhaseState, FigureEvent>;
 type Entry = Recorded<FigureEvent>;
 
 /** At this rate, a message travels for two seconds. */
-export const TICKS_PER_PLAYED_MS = 15;
+const TICKS_PER_PLAYED_MS = 15;
 const ARRIVAL_MS = 400;
 const MOTION_MS_MAX = 3_000;
 

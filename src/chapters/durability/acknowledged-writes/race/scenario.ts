@@ -16,7 +16,7 @@ export const syncRace = defineScenario<RaceWorld, RaceAction, RaceState, RaceEve
   cutPower: (world) => world.cutPower(),
   keepsPace: (action) => action.do === 'race',
   // Each step sets its own duration, so the rate only selects virtual time.
-  ticksPerMs: 1,
+  isInVirtualTime: true,
 
   initial: NO_RACE,
   project: projectRace,

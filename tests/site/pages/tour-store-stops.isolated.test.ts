@@ -13,7 +13,7 @@ import {
 } from '../../../src/site/tour/store-scenes.ts';
 import { useFrames, watch } from '../kit/play/played.ts';
 
-// Node cannot load a component, so no other test file has loaded these.
+// Node cannot load a component.
 vi.mock('../../../src/kit/draw/lsm/StoreMap.svelte', () => ({ default: {} }));
 vi.mock('../../../src/site/tour/EditedStore.svelte', () => ({ default: {} }));
 
