@@ -15,6 +15,7 @@ import type { OperationView } from '../../../kit/worlds/projections/cluster-clie
 import type { LogEntry } from '../../../kit/worlds/projections/cluster-log.ts';
 import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
 import type { ClusterAction, Timed } from '../../../kit/worlds/raft/actions.ts';
+import { withEnding } from '../../../kit/worlds/raft/ending.ts';
 import {
   type ClusterPassage,
   eventSteps,
@@ -22,7 +23,6 @@ import {
   outcomeCode,
 } from '../../../kit/worlds/raft/narrate.ts';
 import { confirmedBy, confirmsEntries, restartButton } from '../../../kit/worlds/raft/scene.ts';
-import { withEnding } from '../../../kit/worlds/raft/ending.ts';
 import { partsOf, situationOf } from '../../../kit/worlds/raft/situation.ts';
 import { ms } from '../../../kit/worlds/time.ts';
 
