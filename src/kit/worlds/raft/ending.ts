@@ -6,22 +6,25 @@ import { endOfDraft, type Passage, type StepDraft, type StepDrafts } from '../..
 import type { ClusterState } from '../projections/cluster.ts';
 import { slowMotionMs } from '../time.ts';
 import type { ClusterAction } from './actions.ts';
-import type { PairPassage, PairState } from './narrate-pair.ts';
 import { CLIENT_WAITS, MOTION_MS_MIN, withPhrases } from './phrases.ts';
 
 type Entry = Recorded<WorldEvent>;
-type AnyPassage = Passage<ClusterAction, ClusterState | PairState, WorldEvent>;
+type Span = { readonly entries: readonly Recorded<unknown>[]; readonly first: number };
+type Clusters = ClusterState | { readonly sides: readonly [ClusterState, ClusterState] };
+type AnyPassage<E extends WorldEvent = WorldEvent> = Passage<ClusterAction, Clusters, E>;
 
 const ENDING_MS = 2000; // as long as its phrase is shown
 const EXCHANGE = 'The servers exchange messages';
 const ACKNOWLEDGES = 'The leader acknowledges the committed write';
 
 /** Like `withPhrases`, for any action. If nothing moves, the steps keep their sentences. */
-export function withEnding(given: AnyPassage | PairPassage, drafts: StepDrafts): StepDraft[] {
-  const passage = given as AnyPassage;
-  const { action, before } = passage;
-  const { nowTicks } = 'sides' in before ? before.sides[0] : before;
-  const steps = withPhrases(passage, drafts, action.do === 'run' ? nowTicks : undefined);
+export function withEnding<E extends WorldEvent>(
+  given: AnyPassage<E>,
+  drafts: StepDrafts,
+): StepDraft[] {
+  const passage = given as unknown as AnyPassage;
+  const { nowTicks } = 'sides' in given.before ? given.before.sides[0] : given.before;
+  const steps = withPhrases(passage, drafts, given.action.do === 'run' ? nowTicks : undefined);
   const result = steps.pop() as StepDraft;
   const shown = steps.findLast(({ isDetail }) => !isDetail);
   const rest = passage.slice((shown && endOfDraft(shown)) ?? passage.first);
@@ -57,10 +60,7 @@ function endingOf(
 }
 
 /** Returns the motion of a last step that plays a passage up to an entry, and skips the remainder. */
-export function motionUntil(
-  { entries, first }: { entries: readonly Recorded<unknown>[]; first: number },
-  last: Recorded<unknown>,
-) {
+export function motionUntil({ entries, first }: Span, last: Recorded<unknown>) {
   return {
     motionMs: ENDING_MS,
     weightOf: ({ index, timeTicks }: Recorded<unknown>) =>

@@ -21,7 +21,7 @@ export interface PairState {
   readonly sides: readonly [ClusterState, ClusterState];
 }
 
-export type PairPassage = Passage<ClusterAction, PairState, PairEvent>;
+type PairPassage = Passage<ClusterAction, PairState, PairEvent>;
 
 export function narratePair(passage: PairPassage, names: readonly string[]): StepDraft[] {
   const { action, entries, after } = passage;
