@@ -51,8 +51,8 @@ function stepAt(passage: SyncPassage, at: Entry): StepDraft | undefined {
   if (type !== 'sync.crash' || ARRIVALS.includes(next)) return undefined;
   const caption =
     view.writes?.[1]?.stage === 'lost'
-      ? 'The kill erases the cache’s write from memory.'
-      : 'The kill finds no pending write to erase.';
+      ? 'The application dies, and its pending write to the cache is lost with its memory.'
+      : 'The application dies with no write pending.';
   return { caption, at, name: 'Kill', focus: 'application' };
 }
 
@@ -91,7 +91,7 @@ function resultOf(passage: SyncPassage): StepDraft {
         ? `Paused after the commit of ${paid}: the cache lacks that price, but the change log has it. Now kill the application.`
         : `Paused between the writes of ${paid}: the database has it, but the cache’s write is only in memory. Now kill the application.`,
     };
-  const design = after.isStreaming ? 'The application writes once, and the' : 'The';
+  const design = after.isStreaming ? 'With a change stream, the' : 'The';
   const start = passage.find('sync.crash') ? 'Despite the kill, the' : design;
   const reason = after.isStreaming
     ? 'the consumer gets every commit from the log'

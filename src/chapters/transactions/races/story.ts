@@ -62,7 +62,7 @@ export function narrateTurns(race: RaceId, passage: RacePassage): StepDraft[] {
     caption: isOver(view) ? resultText(race, view) : outcome,
     phrase: legs[0] && `${name} ${attempt}`,
     name: legs[0] ? command : 'End',
-    focus: isOver(view) ? 'table' : turn.map(({ event }) => `line-${event.line}`),
+    focus: [...turn.map(({ event }) => `line-${event.line}`), ...(isOver(view) ? ['table'] : [])],
     from: first,
     at: last,
     legs,

@@ -116,7 +116,7 @@ function nudge(event: KeyboardEvent, hour: number): void {
     {#each checked === 1 ? others.filter((one) => one !== WANTED_HOUR) : [] as hour (hour)}
       {const isRead = $derived(covers(spans, hour))}
       <b class={['box finding', isRead ? 'ui-bad' : 'ui-note']} style:--at={hour - FIRST_HOUR}>
-        {isRead ? (conflictHour ? 'conflict' : 'missed') : 'not read'}
+        ← {isRead ? (conflictHour ? 'conflict' : 'missed') : 'not read'}
       </b>
     {/each}
     {#each plan.others as hour, nth (nth)}
