@@ -51,7 +51,9 @@ function phasesOf(passage: GroupPassage, { clients, isImport }: Load): Phase[] {
   const phases: Phase[] = [
     {
       name: 'Sync',
-      phrase: 'Each store starts its first sync',
+      phrase: rules.waitTicks
+        ? 'The commit delay postpones one store’s sync'
+        : 'Each store starts its first sync',
       describe: () =>
         'Each square is a write. It waits in the page cache until a sync, shown as a blue bar, has stored it on the disk.',
       from: passage.find('client.arrive'),
@@ -75,7 +77,7 @@ function phasesOf(passage: GroupPassage, { clients, isImport }: Load): Phase[] {
     {
       name: 'Share',
       phrase: isLimited
-        ? 'Both stores run their next sync'
+        ? 'The waiting writes need further syncs'
         : 'With group commit, they share one sync',
       describe: ({ lanes }) =>
         `With group commit, the second sync stores ${plural(sizeOf(lanes[GROUPED], 1), 'write')}. Without it, a sync stores only 1.`,

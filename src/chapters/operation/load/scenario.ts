@@ -164,7 +164,7 @@ function narrateBurst(
     },
     {
       caption: `For half a second, requests arrive at ${grouped(perSecond)} per second. Watch the queue during and after the burst.`,
-      phrase: 'The burst comes and goes',
+      phrase: 'The burst lasts only half a second',
       motionMs: 1.5 * HALF_PLAYED_MS,
       at: end,
       focus: 'queue',

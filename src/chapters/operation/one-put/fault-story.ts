@@ -56,12 +56,15 @@ export function narrateFault(passage: PutPassage, fault: Fault): StepDrafts {
       focus: 'memtable',
       motionMsMax: 2400,
       code: 'summary',
-      lastsWhile: (state) => state.client !== 'reading' && isDiverged(state),
+      lastsWhile: (state) =>
+        state.client !== 'reading' &&
+        (isDiverged(state) || state.copies.some(({ status }) => status === 'volatile')),
     },
     {
       name: 'Read',
       phrase: sentence`The client reads ${put}`,
       caption: resultOf(after),
+      from: passage.find('put.get'),
       focus: 'client',
       code: page ? { name: 'read', at: page } : 'summary',
       lastsWhile: ({ client }) => client === 'reading',
@@ -113,7 +116,7 @@ function electionStage(passage: PutPassage, fault: Fault): Stage {
   const has = copyOn(state, elected?.node) ? 'has' : 'does not have';
   return {
     name: 'Elect',
-    phrase: `The coordinators ${isBlackout ? 'restart and ' : ''}hold an election`,
+    phrase: `The coordinators ${isBlackout ? 'must restart, and then vote' : 'hold an election'}`,
     caption: state.key ? sentence`${won} Its log ${has} ${code(state.key)}.` : won,
     motionMsMax: 4500,
     code: elected ? { name: 'elected', at: elected } : 'summary',

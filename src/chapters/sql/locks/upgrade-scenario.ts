@@ -170,7 +170,7 @@ export const lockUpgrade = defineScenario<
       const legs = statements.splice(0, transactions.length);
       const focus = [...new Set(transactions.map(nameOf))];
       const { step } = legs.at(-1)!.event;
-      const does = 'lock' in step ? `requests ${LOCKS[step.lock.mode]}` : 'finishes';
+      const does = 'lock' in step ? `requests ${LOCKS[step.lock.mode]}` : 'runs to its end';
       const phrase = `${focus.length > 1 ? 'Each transaction' : focus[0]} ${does}`;
       const motionMs = 800 + 800 * legs.length;
       return { caption, phrase, focus, legs, motionMs, from: legs[0], at: legs.at(-1) };

@@ -100,7 +100,7 @@ export class BloatWorld {
 const ROUND: BloatAction = { do: 'round' };
 
 const EVENTS: Descriptions<BloatEvent, BloatState> = {
-  'reader.open': () => 'A reader opens, and is never closed. Other clients continue to write.',
+  'reader.open': () => 'A reader opens, and will stay open while other clients write.',
   'reader.close': () =>
     sentence`The reader is closed, so the next compaction drops the old ${{ concept: 'version', text: 'versions' }}.`,
   'client.round': ({ versions: { none, exact, oldest } }) =>

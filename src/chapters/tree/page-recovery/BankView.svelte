@@ -43,6 +43,13 @@ const isDown = $derived(phase === 'off' || phase === 'recovery');
 const isUnsynced = (file: 'log' | 'database', index: number): boolean =>
   slotsOf(files, file)[index]?.status === 'volatile';
 
+/** Returns the page that stays in the database file until the one that travels there has landed. */
+function replacedBy(part: string, index: number): Partial<Slot> | undefined {
+  const before = player.leg?.before;
+  const travels = before && copiesBetween(before, player.state).some((one) => one.part === part);
+  return travels ? before.stored.database[index] : undefined;
+}
+
 /** Returns the money that has left or entered a leaf, which identifies the version of the page. */
 function movedIn(page: Slot['page']): number[] {
   const [name, balance] = page?.rows[0] ?? [];
@@ -116,7 +123,11 @@ function noteOf({ page, status, isCommit }: Partial<Slot>, place: Place): string
     {@render edges(slots.slice(0, from))}
     {#each slots.slice(from, to) as slot, index (from + index)}
       {const isReplaced = $derived(place !== 'cache' && isUnsynced(place, from + index))}
-      {#if slot}{@render box(place, slot, `${isReplaced ? 'old' : place}-${from + index}`)}{/if}
+      {const part = $derived(`${isReplaced ? 'old' : place}-${from + index}`)}
+      {const old = $derived(place === 'database' && replacedBy(part, index))}
+      {#if slot && old}
+        <div class="both">{@render box(place, old, '')}{@render box(place, slot, part)}</div>
+      {:else if slot}{@render box(place, slot, part)}{/if}
     {/each}
     {@render edges(slots.slice(to))}
     {#if place === 'log' && !slots.some(Boolean)}<p>
@@ -184,6 +195,15 @@ function noteOf({ page, status, isCommit }: Partial<Slot>, place: Place): string
   grid-template-columns: repeat(2, minmax(3.25rem, 1fr)) repeat(2, minmax(0, 3fr));
   gap: 1%;
   height: calc(var(--card-height) + 1.2rem);
+}
+
+.both {
+  display: grid;
+  grid-template: 100% / 100%;
+
+  & > :global(*) {
+    grid-area: 1 / 1;
+  }
 }
 
 .frames {

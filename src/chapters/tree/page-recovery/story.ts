@@ -176,6 +176,7 @@ function phraseOf(event: BankEvent, { mode, phase }: BankState): string {
     return event.op === 'write'
       ? 'Old pages are copied to the journal'
       : 'The journal is completed and synced first';
+  if (event.op !== 'write' && mode === 'DELETE') return 'The database file is completed and synced';
   if (event.op !== 'write')
     return `A sync stores the ${event.file === 'log' ? 'log’s frames' : 'database file’s pages'}`;
   if (event.file === 'log') return `The log receives ${page}`;
@@ -208,7 +209,7 @@ export function narrate(press: Passage<Action, BankState, BankEvent>): StepDraft
       phrase: copy && phraseOf(copy.event, press.stateAfter(copy)),
       at,
       // The sentence of a write describes the files after it, so its pages travel together.
-      legs: event.type === 'bank.call' && own.includes(at) ? [at] : own,
+      legs: event.type === 'bank.call' && event.op === 'write' && own.includes(at) ? [at] : own,
       focus: focusOf(event, state),
       isDetail,
     };

@@ -56,6 +56,12 @@ function strike(before: Played, { cursor, afterTicks }: Moment, action: Untimed)
     return after;
   }
   const result = captionText(steps.at(-1)!.caption);
+  const read = steps.findIndex(({ name }) => name === 'Read');
+  if (read > 0) {
+    const first = Math.max(steps[read]!.from ?? 0, steps[read - 1]!.end);
+    const screens = [first, first + 1].map((one) => after.stateAt(one).client);
+    expect(screens, `the client reads from the start of that step: ${where}`).toContain('reading');
+  }
   if (process.env['SHOW_STORIES'])
     for (const { phrase = '', caption } of steps)
       console.log(`STORY ${captionText(captionOf(phrase))} | ${captionText(caption)}`);
