@@ -34,13 +34,18 @@ function fold(root: Element): void {
   }
 }
 
-/** Returns the box of each line of text that stays in place. A log's text may have scrolled away. */
+/**
+ * Returns the box of each line of text that stays in place, or of its frame if it has `data-boxed`.
+ * A log's text may have scrolled away.
+ */
 function textBoxes(node: Node, range = new Range()): DOMRect[] {
   if (node instanceof Text && node.data.trim()) {
     range.selectNode(node);
     return [...range.getClientRects()];
   }
   if (node instanceof Element && node.matches(`${TRAVELERS}, .sr-only, .logs`)) return [];
+  if (node instanceof Element && node.matches('[data-boxed]'))
+    return [node.getBoundingClientRect()];
   return [...node.childNodes].flatMap((child) => textBoxes(child, range));
 }
 

@@ -189,7 +189,7 @@ test('during playback, the suggested button acts on the state that is shown', as
   await crash.click();
   const crashed = await figure.evaluate(async (root) => {
     const player = (root as unknown as Hooked).ferrisFigure;
-    while (player.step?.name !== 'Count') {
+    while (player.step?.name !== 'Count' || player.cursor < player.step.end) {
       player['tick'](100);
       await Promise.resolve();
     }

@@ -163,7 +163,7 @@ function keepArrows(event: KeyboardEvent & { currentTarget: HTMLElement }): void
             <b class="term" style:color={colorOfTerm(term)}>term {term}</b>
             {#if onselect}<b aria-hidden="true">▾</b>{/if}
           </Server>
-          {#if note}<b class={['note', { refusal: note.isRefusal }]}>{note.text}</b>{/if}
+          {#if note}<b class={['note', { refusal: note.isRefusal }]} data-boxed>{note.text}</b>{/if}
         </div>
       {/each}
     </div>

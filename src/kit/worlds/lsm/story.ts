@@ -152,7 +152,7 @@ function write(passage: LsmPassage): StepDrafts {
   const subject = sentence`${entry.value === null ? 'a tombstone for ' : ''}${word(entry.key)}`;
   const append: StepDraft = {
     name: 'Append',
-    phrase: 'The write is appended to the log',
+    phrase: sentence`The log receives ${subject}`,
     caption: sentence`The store appends ${subject} to the log, as a record of ${size} bytes. The record is ${VOLATILE} until a sync.`,
     from: passage.find('client.write'),
     at: appended,
