@@ -308,7 +308,7 @@ describe('playback', () => {
     player.act(put('Ada'));
     const trips = watch(player, 5900);
     expect(trips.captions).toEqual([
-      'The write is appended to the log',
+      'The log receives Ada',
       'A sync copies the record to disk',
       'The memtable inserts it in key order',
     ]);
