@@ -56,6 +56,7 @@ const groups = [
     'src/kit/events/[a-z-]+.ts',
     'src/kit/ui/((Actions|Caption|Figure|Frame|Icon|Scrubber|SheetControls|Transport).svelte|(scrubber-marks|slider-scale|slider-layout|slider.svelte|steady.svelte|suggested-button).ts)',
     'src/kit/page/follow-address.ts',
+    'src/kit/worlds/lsm/words.ts',
     'src/kit/play/(action-schema|branches|history|keys|moment|motion|narration|pace|press|repeats).ts',
     'src/kit/play/((playback|run-player|player|story).svelte|scenario|sentence|state-hash|steps).ts',
   ),
@@ -64,6 +65,7 @@ const groups = [
     'src/kit/draw/((Server|Laptop).svelte|fold-labels.ts)',
     'src/kit/ui/roving-stop.ts',
   ),
+  only('travel', 'src/kit/draw/(ramp|travel.svelte).ts', 'src/kit/ui/magnification.ts'),
   only('cluster-state', 'src/kit/worlds/projections/cluster[a-z-]*.ts'),
 ];
 
