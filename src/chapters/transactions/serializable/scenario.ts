@@ -182,7 +182,7 @@ function endingOf(passage: Booking): StepDraft {
 function resultOf(state: ValidationState, late: readonly number[]): Caption {
   const { result, conflictHour, spans, booked, seen } = state;
   if (conflictHour !== undefined)
-    return sentence`Ann’s transaction is ${{ concept: 'aborted' }}, because Bob booked ${clock(conflictHour)} after she read it. A write to any hour that she read is a conflict, so she must retry.`;
+    return sentence`Ann’s transaction is ${{ concept: 'aborted' }}, because Bob booked ${clock(conflictHour)} after she read it. A write to any hour that she read conflicts, so she must retry.`;
   if (result === 'gave up')
     return sentence`Bob booked ${clock(Math.min(...seen))} before Ann began, so she sees his booking and makes none. A transaction that only reads needs no validation.`;
   const committed = sentence`Ann’s booking is ${{ concept: 'committed' }}`;
