@@ -3,7 +3,7 @@
 
 import type { Isolation, Recorded } from '../../kit/engine.ts';
 import type { Descriptions } from '../../kit/events/description.ts';
-import type { CaptionSource } from '../../kit/play/caption.ts';
+import { type CaptionSource, GLANCE_MS } from '../../kit/play/caption.ts';
 import { code, sentence } from '../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../kit/play/steps.ts';
 import { listText, plural } from '../../kit/ui/format.ts';
@@ -203,6 +203,7 @@ export function narrate(passage: LabPassage): StepDrafts {
     caption: passage.describe(at),
     focus: focusOf(at.event, passage.stateAfter(at)),
     code: codeOf(at.event, passage.stateAfter(at)),
+    ...(hasCrash && { motionMs: GLANCE_MS }),
     isDetail: !hasCrash || !TURNING_POINTS.includes(at.event.type),
   });
   const steps = passage.entries.map(stepAt);

@@ -33,10 +33,10 @@ test('every link opens on the cause', { tags: 'extended' }, async () => {
   }
   expect(causes).toMatchInlineSnapshot(`
     [
-      "fullScan in sql/indexes: The query read all 120 rows to find 4. Add an index, and compare.",
+      "fullScan in sql/indexes: The table is not sorted by customer, so the query read all 120 rows to find 4. Add an index, and compare.",
       "ignoredIndex in sql/indexes: The index is ignored, so the query reads all 18 rows to find 4. The index does not start with lower(status).",
       "staleStatistics in sql/planner: The query read 2,002 keys, because the planner expected 1 entry where there are 1,001. Run ANALYZE.",
-      "queryLoop in sql/joins: The loop took 101 round trips, and the page waited for 202 ms. Now load the same page with a join.",
+      "queryLoop in sql/joins: With a query for each name, the loop took 101 round trips, and the page waited for 202 ms. Now load the same page with a join.",
       "deepOffset in sql/pagination: For page 1,000, OFFSET read 3,000 keys, including every earlier page. The cursor read only 3.",
       "repeatedRow in sql/pagination: OFFSET returned order 13 twice, because the insert shifted the positions. The cursor continues from a key, which does not move.",
       "syncPerWrite in durability/group-commit: Committed separately, 24 rows wait for 24 syncs and take 48.0 ms. Together, they need 1 sync and 2.0 ms.",

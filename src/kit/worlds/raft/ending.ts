@@ -23,8 +23,10 @@ export function withEnding<E extends WorldEvent>(
   drafts: StepDrafts,
 ): StepDraft[] {
   const passage = given as unknown as AnyPassage;
-  const { nowTicks } = 'sides' in given.before ? given.before.sides[0] : given.before;
-  const steps = withPhrases(passage, drafts, given.action.do === 'run' ? nowTicks : undefined);
+  // A clock narrates its idle time again and again, and an earlier state takes time to compute.
+  const before = given.action.do === 'run' && drafts.length > 1 ? given.before : undefined;
+  const { nowTicks } = (before && 'sides' in before ? before.sides[0] : before) ?? {};
+  const steps = withPhrases(passage, drafts, nowTicks);
   const result = steps.pop() as StepDraft;
   const shown = steps.findLast(({ isDetail }) => !isDetail);
   const rest = passage.slice((shown && endOfDraft(shown)) ?? passage.first);

@@ -120,7 +120,10 @@ for (const { page, scenario } of oneIn(20, scenarios))
       const own = player.stepsAhead().filter((step) => step.action === player.run.spans.length - 1);
       expect(own.length, `steps of ${label}`).toBeLessThanOrEqual(5);
       checkRun(scenario, player.run);
-      const afterwards = player.stateAt(player.length);
+      // A cut acts at once, instead of after the previous action.
+      const afterwards = player.stateAt(
+        action.do === 'cut' ? player.run.spans.at(-1)!.first + 1 : player.length,
+      );
       const again = scenario.buttons(afterwards).find((one) => one.action.do === action.do);
       player.act(action);
       const twice = player.run.history.actions.filter(isLike(action)).length;
