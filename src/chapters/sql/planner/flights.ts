@@ -1,4 +1,4 @@
-// The cells that travel during one event of the stale statistics figure, and the counts meanwhile.
+// The cells that travel during one event of the stale statistics figure, and the interim counts.
 
 import { ramp } from '../../../kit/draw/ramp.ts';
 import type { StaleState } from './scenario.ts';

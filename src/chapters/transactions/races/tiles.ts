@@ -20,9 +20,9 @@ export interface Tile {
   readonly label?: string | undefined;
   readonly concept: 'committed' | 'volatile' | 'lost';
   readonly opacity?: number;
-  /** How a new tile starts. Without this, it appears after the motion. */
+  /** The initial state of a new tile. Without this, it appears after the motion. */
   readonly from?: Partial<Tile>;
-  /** Where the tile turns back. */
+  /** The point at which the tile turns back. */
   readonly via?: Partial<Tile>;
   readonly isPushed?: boolean;
 }

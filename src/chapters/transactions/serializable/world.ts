@@ -36,7 +36,7 @@ export interface ValidationAction {
   readonly others: readonly number[];
   /** The time of each of those bookings. By default, it is `during`. */
   readonly times?: readonly Time[];
-  /** How the others book an hour. By default, they put its key. */
+  /** The way in which the others book an hour. By default, they put its key. */
   readonly by?: (typeof BOOKING_METHODS)[number];
 }
 
