@@ -99,6 +99,42 @@ const RUNS = {
   },
 };
 
+/** The ID of the section that explains each moment. Some chapters do so in their opening. */
+const SECTIONS: Record<keyof typeof RUNS, string | undefined> = {
+  fullScan: undefined,
+  ignoredIndex: 'functions-of-a-column',
+  staleStatistics: 'costs-and-stale-statistics',
+  queryLoop: 'the-n1-problem',
+  deepOffset: 'offset-reads-the-rows-that-it-skips',
+  repeatedRow: 'an-insert-between-two-pages',
+  syncPerWrite: 'sharing-a-sync',
+  unshrunkFile: 'why-the-file-does-not-shrink',
+  oldVersions: 'why-vacuum-removes-nothing',
+  growingLog: 'long-lived-readers-and-bloat',
+  doubleCharge: undefined,
+  lostUpdate: 'preventing-a-lost-update',
+  duplicate: 'check-then-insert',
+  oldSnapshot: 'snapshots-and-sequence-numbers',
+  staleReplica: 'replication-lag',
+  staleCache: 'dual-writes',
+  failover: 'failover',
+  powerCut: 'three-sync-modes',
+  badDelete: 'replicas-are-not-backups',
+  deadlock: 'the-wait-for-graph',
+  gapLock: 'gap-locks',
+  sharedLock: 'lock-upgrades',
+  lockWait: 'row-locks',
+  sqliteBusy: 'sqlite-locks',
+  conflict: 'read-sets-in-sql',
+  staleSequence: 'generated-ids',
+  skippedId: 'generated-ids',
+  lockQueue: 'the-lock-queue',
+  leak: 'leaked-and-closed-connections',
+  overload: 'latency-at-saturation',
+  closedConnection: 'leaked-and-closed-connections',
+  corruption: 'detecting-damage',
+};
+
 /** The page's entries, each with the names of the moments that it links to. */
 export const symptoms = sourceOf('symptoms')
   .split(/^### /m)
@@ -112,6 +148,6 @@ export const symptoms = sourceOf('symptoms')
 export const moments = Object.fromEntries(
   Object.entries(RUNS).map(([name, run]) => {
     const symptom = symptoms.find(({ names }) => names.includes(name))?.anchor;
-    return [name, { ...run, symptom }];
+    return [name, { ...run, symptom, section: SECTIONS[name as keyof typeof RUNS] }];
   }),
 );

@@ -67,6 +67,7 @@ function forget(): void {
 }
 
 function summary(): string {
+  if (!ready) return 'Your exercises are counted here.';
   if (empty) return 'You have not tried an exercise in this browser yet.';
   const { solved, tried, predicted } = count;
   const parts = [`You have solved ${plural(solved, 'exercise')}`];

@@ -28,6 +28,8 @@ export function showAlone(): void {
   );
   if (banner) document.body.prepend(banner.content.cloneNode(true));
   else document.body.append(sourceLink());
+  const chapterLink = document.querySelector<HTMLAnchorElement>('.symptom-links a');
+  if (chapterLink) chapterLink.hash = query.get('section') ?? '';
   // A point of a sweep links to a run in another figure, which is hidden.
   addEventListener('hashchange', () => linkedFigure() !== figure && location.reload());
   page.dataset.alone = 'ready';

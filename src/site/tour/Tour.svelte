@@ -282,8 +282,8 @@ form button.action {
   justify-content: center;
 }
 
-/* The recap's links to the labs. */
-:global(a.action.tour-end) {
+/* The recap's links to the labs and to the book. */
+:global(a.action:is(.tour-end, .tour-next)) {
   background: var(--accent);
   border-color: var(--accent);
   color: var(--on-solid);

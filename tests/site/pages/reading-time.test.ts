@@ -40,9 +40,14 @@ test('a workshop includes its steps', () => {
   expect(minutes).toBeGreaterThan(raftSteps.length * MINUTES.workshopStep);
 });
 
-test('the first path takes the hour that its title promises', () => {
-  const { title, pages } = PATHS[0]!;
-  expect(title).toContain('an hour');
+test('each of the five evenings takes less than an hour of reading', () => {
+  const minutes = PATHS[0]!.evenings!.map(({ pages }) => durationOf(pages).minutes);
+  expect(minutes).toHaveLength(5);
+  expect(Math.max(...minutes)).toBeLessThan(60);
+});
+
+test('the short path takes the hour that its title promises', () => {
+  const { pages } = PATHS.find(({ title }) => title.includes('an hour'))!;
   expect(Math.abs(durationOf(pages).minutes - 60)).toBeLessThan(10);
 });
 

@@ -57,7 +57,14 @@ test('the index lists every entry, and a landing survives a reload and leads to 
   await expect(bannerOf(page)).toContainText('Transactions deadlock');
   await expect(captionOf(page.locator('[data-figure="deadlock"]'))).toHaveText(causeOf('deadlock'));
   await linkOf(page, 'Read chapter').click();
-  await expect(page.getByRole('heading', { name: 'In your database' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'The wait-for graph' })).toBeInViewport();
+});
+
+test('a banner leads to a passage in a collapsed section', { tag: '@phone' }, async ({ page }) => {
+  await page.goto('symptoms/');
+  await linkOf(page, 'a transaction that has already read fails without waiting').click();
+  await linkOf(page, 'Read chapter').click();
+  await expect(page.getByText('In SQLite, a read takes a shared lock')).toBeInViewport();
 });
 
 test('an unknown symptom shows the figure without a banner', async ({ page }) => {

@@ -6,6 +6,7 @@ import { captionText } from '../../../src/kit/play/caption.ts';
 import { Player } from '../../../src/kit/play/player.svelte.ts';
 import { figureOf, momentOf } from '../../../src/site/moment-of.ts';
 import { moments } from '../../../src/site/symptoms.ts';
+import { sourceOf } from '../../../src/site/title-of.ts';
 
 const NAMES = Object.keys(moments).sort();
 
@@ -17,6 +18,19 @@ test('the page links to every moment once', () => {
 
 test('every moment names the page of its figure, which gets the banner', () => {
   for (const { figure, page } of Object.values(moments)) expect(page).toBe(figureOf(figure).page);
+});
+
+test('every section to which a banner leads exists', () => {
+  const idOf = (heading: string) =>
+    heading
+      .toLowerCase()
+      .replaceAll(/[^\w ]/g, '')
+      .replaceAll(' ', '-');
+  for (const { page, section } of Object.values(moments)) {
+    const source = sourceOf(page);
+    const ids = [...source.matchAll(/(?<=^## ).*/gm)].map(([heading]) => idOf(heading));
+    if (section && !source.includes(` id="${section}"`)) expect(ids, page).toContain(section);
+  }
 });
 
 // The snapshot names each page, so that `npm run record` updates it for that page's chapter.
