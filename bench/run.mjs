@@ -13,6 +13,7 @@
 //   --long                             only the long run: millions of overwrites
 //   --overwrites N                     overwrites in the long run (5 million in Node, else 1 million)
 //   --aging                            only the aging patterns (aging/main.ts)
+//   --programs                         only the ordinary programs (programs/main.ts)
 //   --cluster                          only the comparison with etcd (cluster/main.ts)
 //   --sql                              only the SQL benchmarks (sql/main.ts)
 //   --record                           save each part for the site as it finishes. Without --only,
@@ -36,7 +37,7 @@ if (!process.features.typescript) {
 }
 
 const args = process.argv.slice(2);
-const suite = ['aging', 'cluster', 'sql'].find((name) => args.includes(`--${name}`));
+const suite = ['aging', 'programs', 'cluster', 'sql'].find((name) => args.includes(`--${name}`));
 
 parseArguments({ strict: false }); // handles --help
 if (suite === undefined) {
@@ -51,7 +52,8 @@ if (suite === undefined) {
 // Check every dependency, because package.json may have changed since the last install.
 const { dependencies } = JSON.parse(readFileSync(`${here}package.json`, 'utf8'));
 const isMissing = (name) => !existsSync(`${here}node_modules/${name}`);
-const needed = suite === 'sql' ? ['sql.js', '@electric-sql/pglite'] : Object.keys(dependencies);
+const needs = { sql: ['sql.js', '@electric-sql/pglite'], programs: [], cluster: [] };
+const needed = needs[suite] ?? Object.keys(dependencies);
 if (needed.some(isMissing)) {
   console.log('Installing the stores to compare with (once) ...');
   const { status } = spawnSync('npm', ['install', '--no-save'], {
