@@ -7,7 +7,7 @@ import { parseWorldAction, SURVIVALS, type Survival, type WorldAction } from '..
 import { FIRST_CLIENT } from '../sim/cluster-world.ts';
 import { FIRST_STORAGE } from '../sim/database/database-world.ts';
 import type { NodeView } from '../sim/world.ts';
-import { parseCall } from '../teaching/raft-kv/calls.ts';
+import { mapFields } from './map-fields.ts';
 import { invalid } from './messages.ts';
 import { isLinkWord } from './share-link.ts';
 
@@ -15,7 +15,6 @@ import { isLinkWord } from './share-link.ts';
 export const RUN_MS_MAX = 60_000;
 /** The limit for `act`. Simulating an hour blocks the page for several seconds. */
 const ACT_MS_MAX = 3_600_000;
-const NODES_MAX = 7;
 const CLIENT_LETTERS = 'kmnpqrstuvwxyz';
 
 /** A node ID, or the name that figures show for it, such as `'A'` or `'S2'`. */
@@ -25,10 +24,9 @@ export type Server = NodeId | string;
 const NODE_FIELDS = ['node', 'peer', 'from', 'to', 'groups', 'between'];
 
 /** Validates the number of servers in a cluster. @throws FERRIS_INVALID_ARGUMENT */
-export function checkNodes(nodes: unknown): number {
-  if (Number.isInteger(nodes) && (nodes as number) >= 1 && (nodes as number) <= NODES_MAX)
-    return nodes as number;
-  throw invalid(`nodes must be an integer from 1 to ${NODES_MAX}, not ${shown(nodes)}`);
+export function checkSize(option: string, size: number, min: number, max: number): void {
+  if (Number.isInteger(size) && size >= min && size <= max) return;
+  throw invalid(`${option} must be an integer from ${min} to ${max}, not ${shown(size)}`);
 }
 
 /** @throws FERRIS_INVALID_ARGUMENT */
@@ -115,20 +113,24 @@ export function checkClient({ id, state }: NodeView): void {
 }
 
 /** Validates that the figure behind a share link can replay an action. @throws FERRIS_TOO_LARGE */
-export function checkLinked({ key = '', value = '', ticks = 0 }: Linked): void {
+export function checkLinked({ key = '', value = '', ticks = 0 }: LinkedAction): void {
   const bad = [key, value].find((word) => !isLinkWord(word));
   if (bad !== undefined)
     throw tooLarge(`keys and values of up to 32 printable characters, not ${shown(bad)}`);
   if (ticks > RUN_MS_MAX * TICKS_PER_MS) throw tooLarge(`runs of up to ${RUN_MS_MAX} ms`);
 }
 
-interface Linked {
+/** An action in the form that a share link's figure replays. */
+export interface LinkedAction {
+  readonly do: string;
+  readonly client?: number;
+  readonly forTicks?: number;
   readonly key?: string;
   readonly value?: string;
   readonly ticks?: number;
 }
 
-function tooLarge(holds: string): FerrisError {
+export function tooLarge(holds: string): FerrisError {
   return new FerrisError('FERRIS_TOO_LARGE', `a link can hold ${holds}`);
 }
 
@@ -153,7 +155,6 @@ export function checkAction(nodes: readonly NodeId[], given: unknown): WorldActi
   checkFieldsUsed(given as object, action);
   if ('node' in action && !nodes.includes(action.node))
     throw invalid(`there is no node ${action.node}; the nodes are ${nodes.join(', ')}`);
-  if (action.do === 'command') parseCall(action.command);
   if (action.do === 'run') checkMs(action.ticks / TICKS_PER_MS, ACT_MS_MAX);
   return action;
 }
@@ -167,17 +168,7 @@ export function checkFieldsUsed(given: object, action: object): void {
 
 /** Replaces the server names in an unvalidated action with node IDs. */
 export function withNodeIds(given: unknown, nodeOf: (name: string) => unknown): unknown {
-  if (typeof given !== 'object' || given === null) return given;
-  const resolve = (value: unknown): unknown => {
-    if (Array.isArray(value)) return value.map(resolve);
-    return typeof value === 'string' ? nodeOf(value) : value;
-  };
-  return Object.fromEntries(
-    Object.entries(given).map(([field, value]) => [
-      field,
-      NODE_FIELDS.includes(field) ? resolve(value) : value,
-    ]),
-  );
+  return mapFields(given, NODE_FIELDS, (one) => (typeof one === 'string' ? nodeOf(one) : one));
 }
 
 /** Formats an argument for a message. Strings are quoted to distinguish "3" from 3. */

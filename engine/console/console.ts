@@ -379,8 +379,9 @@ export class FerrisConsole {
    * Starts a simulated distributed database with methods such as `transact`, `transfer`, `crash`,
    * `move`, `split`, `status` and `link`. It is independent of the console's database.
    */
-  async distributed(options?: DatabaseConsoleOptions): Promise<DatabaseConsole> {
-    const given = optionsOf('distributed', options, DISTRIBUTED_OPTIONS);
+  async distributed(options?: DatabaseConsoleOptions | number): Promise<DatabaseConsole> {
+    const sized = typeof options === 'number' ? { storage: options } : options;
+    const given = optionsOf('distributed', sized, DISTRIBUTED_OPTIONS);
     const database = new DatabaseConsole(given, siteUrl());
     console.info(
       'Three coordinators (A, B, C) and storage servers (S1, S2, …) are running, with 4 accounts of 100. Try d.transfer(0, 1, 30), d.crash("S1"), d.sum(), d.status() or d.help().',

@@ -2,7 +2,7 @@
 // client in the simulator, in virtual time.
 //
 //     d = await ferrisdb.distributed({ storage: 5, seed: 7 })
-//     await d.put('crab', 'orange')  put, get, scan and transact work as on one machine
+//     d.put('crab', 'orange')       as on one machine; later calls wait for it (call-order.ts)
 //     d.transfer(0, 1, 30)          between accounts 0 to 3, which start with 100 each
 //     d.crash('S1')                 any server, by name or node ID; d.run(1000) simulates one second
 //     d.move('account/0001', 'S2', 'S4')
@@ -15,7 +15,6 @@ import type { BytesLike } from '../api/encoding.ts';
 import type { TransactOptions } from '../api/transact.ts';
 import type { Transaction } from '../api/transaction.ts';
 import { text } from '../base/bytes.ts';
-import { FerrisError } from '../base/errors.ts';
 import type { KnownOptions } from '../base/options.ts';
 import type { AdminCall } from '../distributed/client/admin.ts';
 import type { CoordinatorView } from '../distributed/coordinator/coordinator.ts';
@@ -24,51 +23,37 @@ import type { SystemEntry } from '../distributed/coordinator/view.ts';
 import type { DatabaseMetrics } from '../distributed/metrics.ts';
 import type { StorageView } from '../distributed/storage/view.ts';
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
-import type { Survival, WorldAction } from '../sim/actions.ts';
+import type { WorldAction } from '../sim/actions.ts';
 import { DATABASE_BEHAVIOR_VERSION } from '../sim/behavior.ts';
 import { FIRST_CLIENT } from '../sim/cluster-world.ts';
-import { databaseMetrics, databaseNodes } from '../sim/database/database-world.ts';
+import { databaseMetrics, programOf } from '../sim/database/database-world.ts';
 import type { ProgramCall } from '../sim/workload/programs.ts';
 import type { WorldEvent } from '../trace/events.ts';
-import { ActionLog } from './action-log.ts';
 import {
   byName,
   checkAction,
-  checkGroups,
-  checkMs,
-  checkSeed,
   checkServer,
-  checkSurvival,
+  checkSize,
   checkText,
   nameOf,
   type Server,
+  tooLarge,
 } from './cluster-arguments.ts';
-import { printFailure, printLeader } from './cluster-messages.ts';
-import { printHelp } from './help.ts';
-import { invalid } from './messages.ts';
+import { count, invalid } from './messages.ts';
 import { getText, printScan, type ScanArgument } from './print-entries.ts';
-import {
-  type DumpOptions,
-  type FileCopy,
-  type FileRow,
-  filesOfDisk,
-  findFile,
-  printDump,
-  printFiles,
-} from './print-files.ts';
-import { LINK_EVENTS_MAX, shareLink } from './share-link.ts';
-import { SimulatedCluster } from './simulated-cluster.ts';
+import { RecordedCluster } from './recorded-cluster.ts';
+import { LINK_TICKS_MAX, shareLink } from './share-link.ts';
+import { Simulation, SimulationConsole, type SimulationOptions } from './simulation-console.ts';
 
-export interface DatabaseConsoleOptions {
+export interface DatabaseConsoleOptions extends SimulationOptions {
   /** The number of storage servers, 3 to 8. Node IDs start at 11. Default 5. */
   readonly storage?: number;
-  /** The seed for all randomness in the simulation. Default 1. */
-  readonly seed?: number;
 }
 
 export const DISTRIBUTED_OPTIONS: KnownOptions<DatabaseConsoleOptions> = {
   storage: true,
   seed: true,
+  watch: true,
 };
 
 export interface RangeRow {
@@ -100,26 +85,17 @@ const ACCOUNTS = 4;
 const AMOUNT = 100;
 /** Enough time to elect a leader and create the first range map. */
 const START_MS = 500;
-const RUN_MS = 1000;
 const CALL_MS_MAX = 20_000;
+/** A watch keeps time running, so older events are dropped. */
+const EVENTS_KEPT = 20_000;
 
-type ExternalCommand = { readonly ask?: string };
 type CompletionEvent = Extract<WorldEvent, { type: 'transaction.end' | 'database.change' }>;
 
 /** The object that `ferrisdb.distributed()` returns. */
-export class DatabaseConsole {
+export class DatabaseConsole extends SimulationConsole<RecordedCluster> {
   /** The cluster as an ordinary database, with `db.put`, `db.scan`, `db.watch` and so on. */
   readonly db: Database<'utf8'>;
-  readonly #cluster: SimulatedCluster;
-  readonly #servers: readonly NodeId[];
-  readonly #coordinators: readonly NodeId[];
-  readonly #seed: number;
-  readonly #storage: number;
   readonly #siteUrl: string;
-  readonly #actions = new ActionLog();
-  #hasOwnCode = false;
-  /** Resolves when all calls of `put`, `delete`, `get` and `scan` so far have settled. Never rejects. */
-  #earlierCalls: Promise<unknown> = Promise.resolve();
   /** The event that completed the last call. */
   #completion: CompletionEvent | undefined;
 
@@ -127,54 +103,50 @@ export class DatabaseConsole {
    * @param siteUrl the site's URL, including its base path
    * @throws FERRIS_INVALID_ARGUMENT
    */
-  constructor({ storage = 5, seed = 1 }: DatabaseConsoleOptions, siteUrl: string) {
-    if (!Number.isInteger(storage) || storage < STORAGE_MIN || storage > STORAGE_MAX)
-      throw invalid(`storage must be an integer from ${STORAGE_MIN} to ${STORAGE_MAX}`);
-    this.#seed = checkSeed(seed);
-    this.#storage = storage;
+  constructor({ storage = 5, ...options }: DatabaseConsoleOptions, siteUrl: string) {
+    checkSize('storage', storage, STORAGE_MIN, STORAGE_MAX);
+    const own = { ...DATABASE_CONSOLE_SETUP, storage };
+    super(new Simulation('d', options, (setup) => new RecordedCluster({ ...own, ...setup })));
+    const { host, recorder } = this.simulation;
     this.#siteUrl = siteUrl;
-    const nodes = databaseNodes({ storage });
-    this.#coordinators = nodes.coordinators;
-    this.#servers = [...nodes.coordinators, ...nodes.storage];
-    this.#cluster = new SimulatedCluster({
-      ...DATABASE_CONSOLE_SETUP,
-      seed,
-      storage,
-      trace: (event) => {
-        if (isEnd(event)) this.#completion = event;
-      },
-      onAct: (action) => {
-        this.#hasOwnCode ||= isOwnCode(action);
-        this.#actions.add(action);
-      },
-    });
-    this.db = this.#cluster.open('utf8');
+    recorder.onEntry = ({ event }) => {
+      // A conflict does not complete a call, because the client retries.
+      const isEnd = event.type === 'transaction.end' && event.outcome !== 'conflict';
+      if (isEnd || event.type === 'database.change') this.#completion = event;
+      if (recorder.entries.length === 2 * EVENTS_KEPT) recorder.dropOldest(EVENTS_KEPT);
+    };
+    this.db = host.open('utf8');
     this.run(START_MS);
     this.#call({ run: 'open', accounts: ACCOUNTS, amount: AMOUNT });
+  }
+
+  act(given: WorldAction): string {
+    const action = checkAction(this.simulation.world.nodes, given);
+    if (action.do === 'command')
+      throw invalid("act sends no commands here; use a call such as d.put('crab', 'orange')");
+    this.simulation.host.act(action);
+    return this.toString();
   }
 
   // Data.
 
   /** Sets a key. The result is `'durable'`, because a cluster syncs every commit. */
   put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<'durable'> {
-    return this.#inOrder(async () => {
-      await this.db.put(key, value, options);
-      return 'durable' as const;
-    });
+    return this.db.put(key, value, options).then(() => 'durable');
   }
 
   delete(key: BytesLike, options?: WriteOptions): Promise<'durable'> {
-    return this.#inOrder(() => this.db.delete(key, options).then(() => 'durable' as const));
+    return this.db.delete(key, options).then(() => 'durable');
   }
 
   /** Returns the value of a key as a string. */
   get(key: BytesLike): Promise<string | undefined> {
-    return this.#inOrder(() => getText(this.db, key));
+    return getText(this.db, key);
   }
 
   /** Prints and returns the entries in a range. A string argument is a prefix. */
   scan(options?: ScanArgument): Promise<[string, string][]> {
-    return this.#inOrder(() => printScan(this.db, options));
+    return printScan(this.db, options);
   }
 
   /** See `Database.transact`. */
@@ -188,7 +160,7 @@ export class DatabaseConsole {
   /** Moves money between two of the accounts 0 to 3. */
   transfer(from: number, to: number, amount: number): string {
     const isAccount = (account: unknown) => [0, 1, 2, 3].includes(account as number);
-    if (!isAccount(from) || !isAccount(to) || !(Number.isInteger(amount) && amount > 0))
+    if (!isAccount(from) || !isAccount(to) || !(Number.isSafeInteger(amount) && amount > 0))
       throw invalid('transfer takes two accounts, 0 to 3, and an amount: transfer(0, 1, 30)');
     return this.#call({ run: 'transfer', from, to, amount });
   }
@@ -196,47 +168,6 @@ export class DatabaseConsole {
   /** Sums all accounts in one transaction. The total is always 400. */
   sum(): string {
     return this.#call({ run: 'sum', accounts: ACCOUNTS });
-  }
-
-  // Time and faults.
-
-  /** Advances virtual time by `ms` and returns a summary of the cluster's state. */
-  run(ms: number = RUN_MS): string {
-    return this.#act({ do: 'run', ticks: Math.round(checkMs(ms) * TICKS_PER_MS) });
-  }
-
-  /** Cuts a server's power. `survive` selects how much unsynced data its disk keeps. */
-  crash(server: Server, survive?: Survival): string {
-    const kept = checkSurvival(survive);
-    const node = checkServer(this.#servers, server);
-    return this.#act({ do: 'crash', node, ...(kept && { survive: kept }) });
-  }
-
-  restart(server: Server): string {
-    return this.#toServer('restart', server);
-  }
-
-  pause(server: Server): string {
-    return this.#toServer('pause', server);
-  }
-
-  resume(server: Server): string {
-    return this.#toServer('resume', server);
-  }
-
-  /** Partitions the network, as in `partition([1], [2, 3])`. Servers reach only their own group. */
-  partition(...groups: (readonly Server[])[]): string {
-    return this.#act({ do: 'partition', groups: checkGroups(this.#servers, groups) });
-  }
-
-  /** Restores all network links. */
-  heal(): string {
-    return this.#act({ do: 'heal' });
-  }
-
-  /** Applies any simulator action, such as `act({ do: 'slow', node: 11, stepTicks: 500 })`. */
-  act(action: WorldAction): string {
-    return this.#act(checkAction(this.#cluster.world.nodes, action));
   }
 
   // The range map.
@@ -249,38 +180,32 @@ export class DatabaseConsole {
   /** Moves a replica of the range that contains `key` from one storage server to another. */
   move(key: string, source: Server, target: Server): string {
     checkText('key', key);
-    const from = checkServer(this.#servers, source);
-    const to = checkServer(this.#servers, target);
+    const from = checkServer(this.simulation.servers, source);
+    const to = checkServer(this.simulation.servers, target);
     return this.#call({ admin: 'move', key, from, to });
   }
 
   /** Moves all replicas off a storage server. `drain(11, false)` lets it accept replicas again. */
   drain(server: Server, isWanted = true): string {
-    const node = checkServer(this.#servers, server);
-    return this.#call({ admin: 'drain', node, isWanted });
+    const node = checkServer(this.simulation.servers, server);
+    return this.#call({ admin: 'drain', node, isWanted: Boolean(isWanted) });
   }
 
   // Inspection.
 
-  /** Returns the coordinator that leads in the highest term, or 0 if there is none. */
-  leader(): number {
-    return printLeader(this.#cluster.world, this.#coordinators);
-  }
-
   /** Prints the ranges and servers as tables and returns the rows. */
   status(): { readonly ranges: readonly RangeRow[]; readonly servers: readonly ServerRow[] } {
-    const rows = { ranges: this.#ranges(), servers: this.#servers.map((node) => this.#row(node)) };
+    const ranges = this.#ranges();
+    const servers = this.simulation.servers.map((node) => this.#row(node));
     const named = (ids: string): string => ids.replace(/\d+/g, (id) => nameOf(Number(id)));
-    console.table(
-      rows.ranges.map(({ from, to, copies }) => ({ from, to, replicas: named(copies) })),
-    );
-    console.table(byName(rows.servers));
-    return rows;
+    console.table(ranges.map(({ from, to, copies }) => ({ from, to, replicas: named(copies) })));
+    console.table(byName(servers));
+    return { ranges, servers };
   }
 
   /** Prints and returns the metrics of each running node, with one table per role. */
   metrics(): DatabaseMetrics {
-    const metrics = databaseMetrics(this.#cluster.world);
+    const metrics = databaseMetrics(this.simulation.world);
     for (const nodes of Object.values(metrics)) {
       const named = Object.entries(nodes).map(([node, row]) => [nameOf(Number(node)), row]);
       console.table(Object.fromEntries(named));
@@ -290,90 +215,44 @@ export class DatabaseConsole {
 
   /** Prints and returns the coordinators' metadata under `/system`. */
   async system(): Promise<readonly SystemEntry[]> {
-    const rows = await this.#cluster.system();
+    const rows = await this.simulation.host.system();
     console.table(rows);
     return rows;
   }
 
-  /**
-   * Returns the URL of a figure that replays this run.
-   * @throws FERRIS_TOO_LARGE or FERRIS_UNSUPPORTED if the run cannot be replayed from a link
-   */
+  /** Returns the URL of a figure that replays this run. @throws FERRIS_TOO_LARGE if none can */
   link(): string {
-    if (this.#hasOwnCode) {
-      const message =
-        'a link cannot replay calls made through put, delete, get, scan, db or transact; use only transfer, split, move and the fault methods before link()';
-      throw new FerrisError('FERRIS_UNSUPPORTED', message);
-    }
-    const actions = this.#actions.all;
-    const history = { version: DATABASE_BEHAVIOR_VERSION, seed: this.#seed, actions };
-    // Point past the end, because the figure emits additional events of its own.
-    const cursor = Math.max(this.#cluster.world.events, LINK_EVENTS_MAX);
-    return `${this.#siteUrl}${PAGE}${shareLink(`console-${this.#storage}`, { ...history, cursor })}`;
+    const { world, host, servers, voters } = this.simulation;
+    if (world.nowTicks > LINK_TICKS_MAX)
+      throw tooLarge(`${LINK_TICKS_MAX / TICKS_PER_MS} ms of virtual time`);
+    const history = { version: DATABASE_BEHAVIOR_VERSION, seed: world.seed, actions: host.actions };
+    return `${this.#siteUrl}${PAGE}${shareLink(`console-${servers.length - voters.length}`, { ...history, cursor: 0 })}`;
   }
 
-  /** Prints and returns the files on a server's disk. */
-  files(server: Server): FileRow[] {
-    return printFiles(this.#filesOf(server));
-  }
-
-  /** Prints the bytes of the file with this name, or of the last one whose name contains it. */
-  dump(server: Server, name: string, options?: DumpOptions): void {
-    printDump(findFile(this.#filesOf(server), name), options);
-  }
-
-  help(): void {
-    printHelp('d');
-  }
-
-  toString(): string {
-    return this.#summary();
-  }
-
-  #filesOf(server: Server): FileCopy[] {
-    return filesOfDisk(this.#cluster.world.node(checkServer(this.#servers, server)).disk);
-  }
-
-  /** Runs calls in the order in which they were typed, so that they work without `await`. */
-  #inOrder<T>(call: () => Promise<T>): Promise<T> {
-    const result = this.#earlierCalls.then(call);
-    this.#earlierCalls = result.catch(() => undefined);
-    return result;
+  override toString(): string {
+    const { version = 0, map } = this.#state ?? {};
+    const ranges = count(map?.ranges.length ?? 0, 'range');
+    return this.simulation.summary(`version ${version}, ${ranges}`);
   }
 
   /** Sends a command to the client and advances time until it completes. */
   #call(command: ProgramCall | AdminCall): string {
     this.#completion = undefined;
-    this.#cluster.act({ do: 'command', node: FIRST_CLIENT, command });
-    for (let ms = 0; ms < CALL_MS_MAX; ms++) {
-      this.#cluster.act({ do: 'run', ticks: TICKS_PER_MS });
-      const completion = this.#completion as CompletionEvent | undefined;
-      if (completion?.type === 'database.change') return completion.outcome;
-      if (completion?.outcome === 'committed') return completion.value;
-      if (completion !== undefined) return this.#failed(completion.outcome);
-    }
-    return this.#failed('no response yet');
-  }
-
-  #failed(outcome: string): string {
-    printFailure('d', this.#cluster.world, this.#coordinators);
-    return outcome;
-  }
-
-  #toServer(verb: 'restart' | 'pause' | 'resume', server: Server): string {
-    return this.#act({ do: verb, node: checkServer(this.#servers, server) });
-  }
-
-  #act(action: WorldAction): string {
-    this.#cluster.act(action);
-    return this.#summary();
+    this.simulation.host.act({ do: 'command', node: FIRST_CLIENT, command });
+    const endMs = this.nowMs + CALL_MS_MAX;
+    while (this.#completion === undefined && this.nowMs < endMs && !this.simulation.world.violation)
+      this.simulation.host.act({ do: 'run', ticks: TICKS_PER_MS });
+    const completion = this.#completion as CompletionEvent | undefined;
+    if (completion?.type === 'database.change') return completion.outcome;
+    if (completion?.outcome === 'committed') return completion.value;
+    console.warn(this.simulation.failure());
+    return completion?.outcome ?? 'no response yet';
   }
 
   /** The state of the most up-to-date coordinator. */
   get #state(): CoordinatorState | undefined {
-    const { world } = this.#cluster;
-    const states = this.#coordinators.flatMap((node) => {
-      const view = world.node(node).program as CoordinatorView | undefined;
+    const states = this.simulation.voters.flatMap((node) => {
+      const view = programOf<CoordinatorView>(this.simulation.world, node);
       return view?.machine === undefined ? [] : [view.machine.state];
     });
     return states.sort((a, b) => b.version - a.version)[0];
@@ -391,8 +270,8 @@ export class DatabaseConsole {
   }
 
   #row(node: NodeId): ServerRow {
-    const { state, program } = this.#cluster.world.node(node);
-    if (this.#coordinators.includes(node)) {
+    const { state, program } = this.simulation.world.node(node);
+    if (this.simulation.voters.includes(node)) {
       const { raft, machine } = (program ?? {}) as Partial<CoordinatorView>;
       const role = raft?.status().role ?? 'coordinator';
       return { node, role, state, version: machine?.state.version ?? 0 };
@@ -400,35 +279,4 @@ export class DatabaseConsole {
     const { applied = 0 } = (program ?? {}) as Partial<StorageView>;
     return { node, role: 'storage', state, version: applied };
   }
-
-  /** Summarizes the state, as in `1200 ms: version 14, 1 range; S1 is down`. */
-  #summary(): string {
-    const { world } = this.#cluster;
-    const { violation } = world;
-    if (violation) return `${violation.invariant} was violated: ${violation.message}`;
-    const { version = 0, map } = this.#state ?? {};
-    const ranges = map?.ranges ?? [];
-    const unavailable = this.#servers.filter((node) => world.node(node).state !== 'up');
-    const noun = ranges.length === 1 ? 'range' : 'ranges';
-    return [
-      `${world.nowMs} ms: version ${version}, ${ranges.length} ${noun}`,
-      ...unavailable.map((node) => `${nameOf(node)} is ${world.node(node).state}`),
-    ].join('; ');
-  }
-}
-
-/** Reports whether an event completes a call. A conflict does not, because the client retries. */
-function isEnd(event: WorldEvent): event is CompletionEvent {
-  return (
-    event.type === 'database.change' ||
-    (event.type === 'transaction.end' && event.outcome !== 'conflict')
-  );
-}
-
-/** Reports whether an action came from the user's own code, which a figure cannot replay. */
-function isOwnCode(action: WorldAction): boolean {
-  return (
-    action.do === 'command' &&
-    !['inspect', undefined].includes((action.command as ExternalCommand).ask)
-  );
 }

@@ -15,6 +15,11 @@ const FAULTS = (name: string, server: string): Example[] => [
 ];
 
 const END = (name: string): Example[] => [
+  [`${name}.step()`, 'runs until the next event'],
+  [`${name}.events('raft.role')`, 'prints events'],
+  [`${name}.link()`, 'returns a link that replays the run'],
+  [`${name}.nowMs`, 'the virtual time'],
+  [`${name}.hash`, 'a hash of all events'],
   [`${name}.toString()`, 'summarizes the state'],
   [`${name}.help()`, 'prints this list'],
 ];
@@ -86,14 +91,9 @@ export const EXAMPLES = {
     ['c.leader()', 'finds the leader'],
     ['c.status()', 'prints the role, term and log of each server'],
     ...FAULTS('c', 'A'),
-    ['c.step()', 'runs until the next event'],
-    ["c.events('raft.role')", 'prints events'],
     ['c.history()', "returns the client's operations"],
     ["c.files('A')", 'lists the files of a server'],
     ["c.dump('A', 'rft')", 'explains the bytes of a file'],
-    ['c.link()', 'returns a link that replays the run'],
-    ['c.nowMs', 'the virtual time'],
-    ['c.hash', 'a hash of all events'],
     ...END('c'),
   ],
   d: [
@@ -106,7 +106,6 @@ export const EXAMPLES = {
     ['d.status()', 'prints the ranges and servers'],
     ...FAULTS('d', 'S1'),
     ['d.run(1000)', 'advances virtual time, in milliseconds'],
-    ['d.link()', 'returns a link that replays the calls above'],
     ["d.put('crab', 'orange')", 'sets a key'],
     ["d.get('crab')", 'reads a key'],
     ["d.scan('account/')", 'lists the keys with a prefix, or all keys'],

@@ -8,6 +8,7 @@ import { Database } from '../api/database.ts';
 import { DatabaseSnapshot } from '../api/reader.ts';
 import { EntryScan } from '../api/scan.ts';
 import { isThenable } from '../base/options.ts';
+import { CallOrder } from './call-order.ts';
 import { ClusterConsole } from './cluster-console.ts';
 import { DatabaseConsole } from './database-console.ts';
 import { FigureConsole } from './figure/figure-console.ts';
@@ -38,6 +39,9 @@ const NO_RESULT: Readonly<Record<string, string>> = {
 
 /** Promises, serializers and the devtools look for these, so they must stay undefined. */
 const PROBED = ['then', 'toJSON', 'splice'];
+
+/** The subject of a facade. `d` shares the order of its calls with `d.db`. */
+type Presented = Subject & { readonly order: CallOrder | undefined };
 
 interface Kind {
   readonly name: string;
@@ -70,7 +74,7 @@ export function membersOf(object: object): string[] {
   const names = new Set<string>();
   for (let at = object; at !== Object.prototype; at = Object.getPrototypeOf(at))
     for (const name of Object.getOwnPropertyNames(at)) names.add(name);
-  return [...names].filter((name) => name !== 'constructor' && name !== 'self');
+  return [...names].filter((name) => !/^(constructor|self|simulation)$/.test(name));
 }
 
 /** Presents the outcome of an asynchronous call. */
@@ -139,12 +143,17 @@ class Answer extends Promise<unknown> {
  *
  *     facade { about } ──> forwarding members ──> unknown calls ──> the class, for `instanceof`
  */
-function facadeOf(value: unknown): unknown {
+function facadeOf(value: unknown, parentOrder?: CallOrder): unknown {
   const kind = kindOf(value);
   if (kind === undefined) return value;
   const target = value as Record<string | symbol, unknown>;
-  const subject = { ...kind, members: membersOf(target), methods: Object.getPrototypeOf(target) };
-  const fallback = new Proxy(Object.create(Object.getPrototypeOf(target)), {
+  const isOrdered = value instanceof DatabaseConsole;
+  const order = isOrdered ? new CallOrder(value.db) : parentOrder;
+  const methods: object = Object.getPrototypeOf(target);
+  const subject = { ...kind, members: membersOf(target), methods, order };
+  const propertyOf = (name: string): unknown =>
+    isOrdered && name !== 'db' ? forward(subject, target, name, []) : facadeOf(target[name], order);
+  const fallback = new Proxy(Object.create(methods), {
     get(_, name) {
       const member = target[name];
       if (typeof member === 'function' && name !== 'constructor') return member.bind(target);
@@ -168,14 +177,14 @@ function facadeOf(value: unknown): unknown {
     members[name] =
       typeof target[name] === 'function'
         ? { value: methodOf(subject, target, name), writable: true }
-        : { get: () => facadeOf(target[name]) };
+        : { get: () => propertyOf(name) };
   return Object.create(Object.create(fallback, members), {
     about: { value: kind.about, enumerable: true },
   });
 }
 
 /** Returns a forwarding method, which also answers missing parentheses, as in `f.state.memtable`. */
-function methodOf(subject: Subject, target: object, call: string): unknown {
+function methodOf(subject: Presented, target: object, call: string): unknown {
   return new Proxy((...given: unknown[]) => forward(subject, target, call, given), {
     get(method, name) {
       if (typeof name === 'string' && !(name in method) && !PROBED.includes(name))
@@ -187,16 +196,21 @@ function methodOf(subject: Subject, target: object, call: string): unknown {
   });
 }
 
-function forward(subject: Subject, target: object, call: string, given: unknown[]): unknown {
+function forward(subject: Presented, target: object, call: string, given: unknown[]): unknown {
   refuseSurplus(subject, call, given);
   const isPrefix = call === 'scan' && typeof given[0] === 'string';
   const passed = isPrefix ? [{ prefix: given[0] }] : given;
+  const run = (values: unknown[]): unknown => {
+    const member: unknown = Reflect.get(target, call);
+    return typeof member === 'function' ? member.apply(target, values) : member;
+  };
+  let answer: Answer | undefined;
+  const isAwaited = (): boolean => answer?.isAwaited === true;
   try {
-    const result: unknown = Reflect.apply(Reflect.get(target, call), target, passed);
+    const { name, order } = subject;
+    const result = order ? order.enter(`${name}.${call}`, passed, run, isAwaited) : run(passed);
     if (!isThenable(result)) return facadeOf(result);
-    const answer: Answer = new Answer((resolve) =>
-      resolve(presentCall(subject, call, given, result, () => answer.isAwaited)),
-    );
+    answer = new Answer((resolve) => resolve(presentCall(subject, call, given, result, isAwaited)));
     return answer;
   } catch (error) {
     throw withRemedy(error, subject, call, given);

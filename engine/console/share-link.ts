@@ -12,6 +12,8 @@ export const LINK_CHARACTERS_MAX = 16_384;
 export const LINK_ACTIONS_MAX = 500;
 /** The maximum number of events, which is more than a reader can step through. */
 export const LINK_EVENTS_MAX = 20_000;
+/** The limit for the distributed database, whose figure replays the whole run when it opens. */
+export const LINK_TICKS_MAX = 300_000_000;
 
 /** Reports whether a figure can display `text` as a key or value. */
 export function isLinkWord(text: string): boolean {

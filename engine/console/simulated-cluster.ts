@@ -30,7 +30,7 @@ import type { WorldAction } from '../sim/actions.ts';
 import { FIRST_CLIENT } from '../sim/cluster-world.ts';
 import { type DatabaseSetup, databaseWorld } from '../sim/database/database-world.ts';
 import type { ExternalCall } from '../sim/workload/external-calls.ts';
-import type { World } from '../sim/world.ts';
+import type { World, WorldOptions } from '../sim/world.ts';
 import type { WorldEvent } from '../trace/events.ts';
 
 /** Time advances in steps of this size while a request is pending. */
@@ -49,6 +49,8 @@ export interface SimulatedClusterOptions extends DatabaseSetup {
   readonly seed: number;
   /** Called with every event. */
   readonly trace?: ((event: WorldEvent) => void) | undefined;
+  /** @internal */
+  readonly stamp?: WorldOptions['stamp'];
   /** Called with every action. Replaying the same actions reproduces the run. */
   readonly onAct?: ((action: WorldAction) => void) | undefined;
 }

@@ -26,7 +26,8 @@ export function refuseSurplus(subject: Subject, call: string, given: readonly un
   // The engine prints a warning only once, but a person may repeat a mistake much later.
   forgetWarnings();
   // `ferrisdb` forwards calls to its database, and a database's handle forwards some to `ferrisdb`.
-  const method = [subject.methods, Database.prototype, FerrisConsole.prototype]
+  const inherited: object = Object.getPrototypeOf(subject.methods);
+  const method = [subject.methods, inherited, Database.prototype, FerrisConsole.prototype]
     .map((methods) => Object.getOwnPropertyDescriptor(methods, call)?.value as unknown)
     .find((one) => typeof one === 'function');
   if (method === undefined) return;

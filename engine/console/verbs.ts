@@ -55,6 +55,7 @@ const VERBS: Readonly<Record<string, Row>> = {
   'on listen': {
     other: "ferrisdb.watch('crab') for a key, or ferrisdb.open({ watch: true }) for all events",
     c: 'c.events()',
+    d: "d.db.watch('crab') for a key, or d.events()",
   },
   'sql query exec execute select prepare createTable explain sqlDatabase': {},
   'transact transactSync tx txn transaction': {},
@@ -107,7 +108,7 @@ const VERBS: Readonly<Record<string, Row>> = {
   setOptions: { other: 'ferrisdb.setOptions({ memtableBytes: 65536 }), for the embedded database' },
   'backup checkpoint': {},
   'corrupt damage': { other: `ferrisdb.verify(); ${lab('inspector')} corrupts a copy`, f: BUTTONS },
-  'events trace debug': { ...STATE, ferrisdb: 'ferrisdb.open({ watch: true })', c: 'c.events()' },
+  'events trace debug': { f: STATE.f, ferrisdb: 'ferrisdb.open({ watch: true })' },
   'json tuple Subspace restore repair withVersionstamp isFerrisError faultyFiles': {
     other: 'engine = await ferrisdb.load(), which has the exports of the package',
   },
@@ -140,10 +141,7 @@ const VERBS: Readonly<Record<string, Row>> = {
   'act press click do': { ferrisdb: 'f = await ferrisdb.figure(), and then f.actions()' },
   'run play tick advance wait sleep': { f: 'f.act(1), which plays the first of f.actions()' },
   'pause resume': { f: PLAYBACK },
-  'step next forward': {
-    d: 'd.run(1)',
-    ferrisdb: 'f = await ferrisdb.figure(), and then f.step()',
-  },
+  'step next forward': { ferrisdb: 'f = await ferrisdb.figure(), and then f.step()' },
   'back previous prev undo': { c: 'c.link(), whose figure can rewind' },
   'seek rewind replay goto end': {
     f: "f.seek('start'), f.seek(5) or f.seek('end')",

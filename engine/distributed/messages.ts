@@ -93,7 +93,7 @@ const refusal = oneOf([
  * and is the only form that includes the keys of the change log.
  */
 export type EntryForm = (typeof FORMS)[number];
-const FORMS = ['value', 'stored', 'expiring'] as const;
+export const FORMS = ['value', 'stored', 'expiring'] as const;
 
 const readFlags = group<{ reverse: boolean; form: EntryForm }>('flags', {
   head: { flags: u8('1: reverse; 2: as stored; 4: with expiry times', 'type') },

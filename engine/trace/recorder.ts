@@ -34,7 +34,8 @@ export class Recorder<E extends { readonly type: string } = EngineEvent> {
 
   /** The function to pass to the engine as its `trace` option. */
   readonly trace = (event: E): void => {
-    const entry = { index: this.entries.length, node: this.node, timeTicks: this.timeTicks, event };
+    const index = (this.entries.at(-1)?.index ?? -1) + 1;
+    const entry = { index, node: this.node, timeTicks: this.timeTicks, event };
     this.entries.push(entry);
     this.onEntry?.(entry);
   };
@@ -45,6 +46,13 @@ export class Recorder<E extends { readonly type: string } = EngineEvent> {
       this.#hash = crc32(utf8(canonical(entry)), 0, undefined, this.#hash);
     this.#hashed = this.entries.length;
     return this.#hash.toString(16).padStart(8, '0');
+  }
+
+  /** Frees the oldest entries. The hash and the indexes of later entries do not change. */
+  dropOldest(count: number): void {
+    void this.hash; // folds them in first
+    this.entries.splice(0, count);
+    this.#hashed -= count;
   }
 }
 

@@ -145,6 +145,11 @@ export class ClusterBackend implements WatchBackend {
     return this.#readPoints.size;
   }
 
+  /** Whether no read or commit is in flight, apart from the reads of subscriptions. */
+  get isIdle(): boolean {
+    return this.#inFlight.size === 0;
+  }
+
   async write(
     payload: Uint8Array,
     _sync: unknown,

@@ -132,15 +132,14 @@ function readRanges(
   if (used.length === 0)
     throw unreadable('no running server has a replica', "f.server('S1').files()");
   const origin = used.map(({ node, view }) => `${nameOf(node)} (version ${view.applied})`);
+  const isPartial = !covers(covered, { start: EMPTY_BYTES, end: undefined });
   const caveats = [
     new Set(used.map(({ view }) => view.applied)).size > 1 &&
       'The versions differ, so a transaction may be partly visible here, although never to a client.',
-    !covers(covered, { start: EMPTY_BYTES, end: undefined }) &&
-      (isWhole
-        ? 'Some ranges have no running replica, so their keys are missing.'
-        : 'This server holds only some of the ranges.'),
-  ];
-  return { entries, origin: origin.join(' and '), caveats: caveats.filter((one) => one !== false) };
+    isPartial && !isWhole && 'This server holds only some of the ranges.',
+  ].filter((one) => one !== false);
+  const hasAll = isPartial && isWhole ? (span: KeySpan) => covers(covered, span) : undefined;
+  return { entries, origin: origin.join(' and '), caveats, hasAll };
 }
 
 function holds(key: Uint8Array): (span: KeySpan) => boolean {

@@ -6,6 +6,7 @@ import { generationsIn } from '../../distributed/storage/generations.ts';
 import type { Files } from '../../env/files.ts';
 import { MemoryFiles } from '../../env/files-memory.ts';
 import { readWholeFile } from '../../env/read-file.ts';
+import type { KeySpan } from '../../lsm/key-span.ts';
 import { Store } from '../../lsm/store.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
 import type { Entry } from '../print-entries.ts';
@@ -18,6 +19,8 @@ export interface Contents {
   readonly origin: string;
   /** The reasons that the entries may differ from what the reader expects. */
   readonly caveats?: readonly string[];
+  /** Reports whether the entries include every key of a span. Absent if they always do. */
+  readonly hasAll?: ((span: KeySpan) => boolean) | undefined;
 }
 
 export interface FigureDatabase {

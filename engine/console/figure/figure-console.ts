@@ -9,8 +9,9 @@
 // A read works on a copy, so it never changes the figure's run.
 
 import type { Database } from '../../api/database.ts';
-import type { BytesLike } from '../../api/encoding.ts';
+import { type BytesLike, EncodingPair } from '../../api/encoding.ts';
 import { open } from '../../api/open.ts';
+import { boundsOf, type KeyRange } from '../../api/operations.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { memoryFiles } from '../../env/files-memory.ts';
 import type { ResultRow } from '../../sql/api/types.ts';
@@ -19,7 +20,7 @@ import { printHelp } from '../help.ts';
 import { invalid, printTable } from '../messages.ts';
 import { getText, printScan, type ScanArgument } from '../print-entries.ts';
 import { type DumpOptions, type FileRow, findFile, printDump, printFiles } from '../print-files.ts';
-import type { FigureDatabase } from './copies.ts';
+import { type FigureDatabase, unreadable } from './copies.ts';
 import {
   type ActionRow,
   actionForms,
@@ -118,12 +119,13 @@ export class FigureConsole {
 
   /** Returns the value of a key as a string. */
   get(key: BytesLike): Promise<string | undefined> {
-    return this.#onCopy((copy) => getText(copy, key));
+    return this.#onCopy((copy) => getText(copy, key), { gte: key, lte: key });
   }
 
   /** Prints and returns the entries in a range. A string argument is a prefix. */
   scan(options?: ScanArgument): Promise<[string, string][]> {
-    return this.#onCopy((copy) => printScan(copy, options));
+    const range = typeof options === 'string' ? { prefix: options } : options;
+    return this.#onCopy((copy) => printScan(copy, options), range);
   }
 
   /** Runs a query, and prints and returns its rows. */
@@ -283,17 +285,12 @@ export class FigureConsole {
   }
 
   /** Copies the entries into a temporary database, which has all options of `scan` and runs SQL. */
-  #onCopy<T>(read: (copy: Database<'utf8'>) => Promise<T>): Promise<T> {
+  #onCopy<T>(read: (copy: Database<'utf8'>) => Promise<T>, range?: KeyRange): Promise<T> {
     return this.#inOrder(async () => {
-      const {
-        entries,
-        origin,
-        caveats = [],
-        count,
-      } = await this.#inspect((database, count) => ({
-        ...database.read(),
-        count,
-      }));
+      const contents = await this.#inspect((database, count) => ({ ...database.read(), count }));
+      const { entries, origin, caveats = [], hasAll, count } = contents;
+      if (hasAll && !hasAll(boundsOf(range ?? {}, EncodingPair.of({}))))
+        throw unreadable('a range that this read needs has no running replica', 'other keys');
       const { position, isPlaying } = this.#figure;
       const which =
         count > 1 ? ` of f.database(${this.#choice.database ?? 1}), out of ${count},` : '';

@@ -11,9 +11,6 @@ export type ExternalCall =
   /** Cancels the watch with this ID. There is no response. */
   | { readonly ask: 'forget'; readonly id: number };
 
-/** Requests the status of the cluster (distributed/client/status.ts). */
-export type InspectCall = { readonly ask: 'inspect'; readonly id: number };
-
 /** Translates a call for the `ClientProgram`. Returns undefined for an unknown type of call. */
 export function toClientCommand(
   call: ExternalCall,

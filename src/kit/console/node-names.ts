@@ -1,5 +1,6 @@
 // Translates between the node IDs in an action and the names that a figure draws.
 
+import { mapFields } from '../engine.ts';
 import { isClient } from '../worlds/nodes.ts';
 
 type NodeName = (node: number) => string;
@@ -22,20 +23,4 @@ export function withNames<A>(action: A, nodeName: NodeName): A {
 /** Replaces names with node IDs in an unvalidated action. */
 export function withIds(given: unknown, nodeName: NodeName): unknown {
   return mapFields(given, ACCEPTED, (value) => NODES.find((id) => nodeName(id) === value) ?? value);
-}
-
-function mapFields(
-  action: unknown,
-  fields: readonly string[],
-  map: (value: unknown, field: string) => unknown,
-): unknown {
-  if (typeof action !== 'object' || action === null) return action;
-  const mapped = (value: unknown, field: string): unknown =>
-    Array.isArray(value) ? value.map((item) => mapped(item, field)) : map(value, field);
-  return Object.fromEntries(
-    Object.entries(action).map(([field, value]) => [
-      field,
-      fields.includes(field) ? mapped(value, field) : value,
-    ]),
-  );
 }

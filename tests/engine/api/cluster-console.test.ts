@@ -13,7 +13,7 @@ describe('ferrisdb.cluster', () => {
     const first = cluster.leader();
     expect(cluster.put('crab', 'orange')).toBe('ok');
     expect(cluster.get('crab')).toBe('orange');
-    expect(cluster.get('lobster')).toBe(null);
+    expect(cluster.get('lobster')).toBe(undefined);
     expect(cluster.crash(first)).toContain(`${'ABCDE'[first - 1]} is down`);
     cluster.run(1000);
     expect(cluster.leader()).not.toBe(first);
@@ -39,7 +39,9 @@ describe('ferrisdb.cluster', () => {
     cluster.pause(1);
     cluster.pause(2);
     expect(cluster.put('crab', 'orange')).toBe('unknown');
-    expect(cluster.get('crab')).toBe(undefined);
+    expect(() => cluster.get('crab')).toThrow(
+      expect.objectContaining({ code: 'FERRIS_NO_QUORUM' }),
+    );
     cluster.resume(1);
     cluster.run(1000);
     expect(cluster.put('crab', 'blue')).toBe('ok');

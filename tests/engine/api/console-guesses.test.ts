@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { ClusterConsole } from '../../../engine/console/cluster-console.ts';
 import { DatabaseConsole } from '../../../engine/console/database-console.ts';
 import { FigureConsole } from '../../../engine/console/figure/figure-console.ts';
+import { SimulationConsole } from '../../../engine/console/simulation-console.ts';
 import { refuseSurplus } from '../../../engine/console/surplus-arguments.ts';
 import { knownNames, remedyFor } from '../../../engine/console/verbs.ts';
 import { Database, FerrisConsole } from '../../../engine/index.ts';
@@ -71,6 +72,7 @@ test.each([
     "1 is running. Try c.restart('A'), c.resume('B')",
   ],
   [`${RAFT}; c.partition(['A'], ['B'], ['C']); c.get('a')`, 'c.heal()'],
+  [`${FULL}; d.heal('A')`, 'd.heal takes no arguments'],
   [`${FULL}; d.crash(d.leader())`, 'is down'],
   [`${FULL}; d.delete('account/0000'); (await d.scan().all()).length + ' keys'`, '3 keys'],
 ])('%s', async (lines, expected) => {
@@ -217,12 +219,12 @@ test('destroy works on a backend that has not been awaited', async () => {
 
 test('no declared parameter counts as surplus', async () => {
   await openConsole();
-  for (const type of [...Object.values(CLASSES), Database]) {
+  for (const type of [...Object.values(CLASSES), SimulationConsole, Database]) {
     const source = ts.createSourceFile('class.js', String(type), ts.ScriptTarget.Latest);
     const methods = (source.statements[0] as ts.ClassDeclaration).members.filter(
       ts.isMethodDeclaration,
     );
-    expect(methods.length).toBeGreaterThan(10);
+    expect(methods.length).toBeGreaterThan(5);
     const subject = { name: type.name, members: [], methods: type.prototype };
     for (const { name, parameters } of methods)
       expect(() => refuseSurplus(subject, name.getText(source), parameters)).not.toThrow();

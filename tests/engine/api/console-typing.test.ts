@@ -6,6 +6,7 @@ import { FerrisConsole } from '../../../engine/console/console.ts';
 import { DatabaseConsole } from '../../../engine/console/database-console.ts';
 import { FigureConsole } from '../../../engine/console/figure/figure-console.ts';
 import { CREATORS, EXAMPLES, exampleOf, memberIn } from '../../../engine/console/help.ts';
+import { membersOf } from '../../../engine/console/present.ts';
 import { firstFlush } from '../../../src/chapters/contribute/figures/scenario.ts';
 import { Player } from '../../../src/kit/play/player.svelte.ts';
 import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
@@ -24,9 +25,7 @@ describe('help', () => {
     ['d', DatabaseConsole, ['db']],
     ['f', FigureConsole, []],
   ] as const)('%s has an example of every call', (topic, { prototype }, others) => {
-    const members = Object.getOwnPropertyNames(prototype).filter(
-      (name) => !/^constructor$|Files$/.test(name),
-    ); // one example covers the backends
+    const members = membersOf(prototype).filter((name) => !name.endsWith('Files')); // one example covers the backends
     const listed = new Set(EXAMPLES[topic].map(([code]) => memberIn(code)));
     expect([...listed].sort()).toEqual([...members, ...others].sort());
   });

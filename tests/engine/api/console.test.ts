@@ -261,7 +261,7 @@ test('the page can open a share link after any sequence of actions', () => {
   cluster.act({ do: 'crash', node: 100 });
   expect(() => cluster.get('a')).toThrow("restart it with act({ do: 'restart', node: 'k' })");
   cluster.act({ do: 'restart', node: 100 });
-  expect(cluster.get('a')).toBe(null);
+  expect(cluster.get('a')).toBe(undefined);
   cluster.partition([1]);
   cluster.act({ do: 'run', ticks: 5000 });
   cluster.run('5' as never);

@@ -9,6 +9,7 @@ const HOME = 'https://example.org/ferrisdb/';
 let d: DatabaseConsole;
 
 beforeEach(() => {
+  vi.spyOn(console, 'info').mockImplementation(() => {});
   vi.spyOn(console, 'table').mockImplementation(() => {});
   d = new DatabaseConsole({ storage: 4, seed: 7 }, HOME);
 });
@@ -45,23 +46,9 @@ test('a replica moves while transfers run', () => {
   expect(d.sum()).toBe('400');
 });
 
-test('custom transactions work as on a local database, but cannot be shared as a link', async () => {
+test('custom transactions work as on a local database', async () => {
   await d.transact(async (tx) => tx.put('crab', `${await tx.get('account/0000')}`));
   expect(await d.db.get('crab')).toContain('100');
-  expect(() => d.link()).toThrow('cannot replay');
-});
-
-test('put, get and scan work as on the embedded database, in order and without await', async () => {
-  const calls = [
-    d.put('crab', 'orange'),
-    d.put(1 as never, 'x').catch(() => 'rejected'),
-    d.get('crab'),
-    d.scan('c'),
-    d.scan({ prefix: 'x' }),
-    d.get('lobster'),
-  ];
-  const results = ['durable', 'rejected', 'orange', [['crab', 'orange']], [], undefined];
-  expect(await Promise.all(calls)).toEqual(results);
 });
 
 test('the names in the figures and node IDs produce the same run', () => {
@@ -90,6 +77,27 @@ test('a link that would be too long is refused', () => {
     d.act({ do: 'resume', node: 11 });
   }
   expect(() => d.link()).toThrow('501 actions is too long for a link');
+});
+
+test('a link holds a long run, but not one that its page would refuse', {
+  tags: 'extended',
+}, () => {
+  d.run(60_000);
+  expect(d.link()).toContain('#f=console-4.');
+  expect(d.events(1e6).length, 'old events are dropped').toBeLessThan(40_000);
+  d.act({ do: 'run', ticks: 240_000_000 });
+  expect(() => d.link()).toThrow(expect.objectContaining({ code: 'FERRIS_TOO_LARGE' }));
+});
+
+test('it has the controls of the Raft cluster', () => {
+  const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+  const watched = new DatabaseConsole({ storage: 4, seed: 7, watch: true }, HOME);
+  expect([watched.hash, watched.nowMs]).toEqual([d.hash, d.nowMs]);
+  log.mockClear();
+  expect(watched.step()).toBe(log.mock.calls.join('\n'));
+  expect(watched.hash).not.toBe(d.hash);
+  expect(watched.nowMs).toBeGreaterThan(d.nowMs);
+  expect(d.events('transaction.end')).toMatchObject([{ node: 100 }]);
 });
 
 test('/system reports the range map, members and health, and the run can still be shared', async () => {
@@ -121,6 +129,7 @@ test.each([
   ['a server twice', () => d.partition(['A'], [1]), 'listed twice'],
   ["move('a')", () => d.move('a', undefined as never, 1), 'there is no server undefined'],
   ['split(2)', () => d.split(2 as never), 'a key must be a string'],
+  ['a command', () => d.act({ do: 'command', node: 100, command: {} }), 'd.put('],
   ['20 servers', () => new DatabaseConsole({ storage: 20 }, HOME), 'from 3 to 8'],
 ])('%s is rejected with an explanation', (_what, type, message) => {
   expect(type).toThrow(message);

@@ -1,7 +1,7 @@
 // Tests the live cluster's run, links, player and captions.
 
 import { beforeAll, describe, expect, test, vi } from 'vitest';
-import { shareLink } from '../../../engine/console/share-link.ts';
+import { LINK_TICKS_MAX, shareLink } from '../../../engine/console/share-link.ts';
 import { balanceAt } from '../../../src/kit/draw/cluster/balances.ts';
 import { cargoOf } from '../../../src/kit/draw/cluster/cargo.ts';
 import { throughputOf } from '../../../src/kit/draw/cluster/chart.ts';
@@ -9,12 +9,7 @@ import { LivePlayer } from '../../../src/kit/play/live-player.svelte.ts';
 import type { DatabaseAction } from '../../../src/kit/worlds/database/actions.ts';
 import { moneyIn } from '../../../src/kit/worlds/database/state.ts';
 import { DatabaseSource } from '../../../src/labs/live/run/database-source.svelte.ts';
-import {
-  LINK_TICKS_MAX,
-  liveLink,
-  openLiveLink,
-  versionOf,
-} from '../../../src/labs/live/run/live-link.ts';
+import { liveLink, openLiveLink, versionOf } from '../../../src/labs/live/run/live-link.ts';
 import { ENTRIES_KEPT, LiveRun, SAMPLES_MAX } from '../../../src/labs/live/run/live-run.ts';
 import { ReactiveRun } from '../../../src/labs/live/run/reactive-run.svelte.ts';
 import { HOME_SANDBOX, SANDBOX } from '../../../src/labs/live/run/sandbox.ts';

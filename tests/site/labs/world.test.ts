@@ -23,7 +23,8 @@ describe('a world of any size', () => {
     cluster.crash(cluster.leader());
     cluster.run(500);
     cluster.step();
-    cluster.get('a');
+    if (nodes > 2) cluster.get('a');
+    else expect(() => cluster.get('a')).toThrow('need a majority');
     if (nodes > 1) cluster.partition([1], [2]);
     cluster.run(300);
     cluster.heal();

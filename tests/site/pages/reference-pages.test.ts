@@ -7,6 +7,7 @@ import { CLUSTER_OPTIONS, ClusterConsole } from '../../../engine/console/cluster
 import { FerrisConsole } from '../../../engine/console/console.ts';
 import { DatabaseConsole, DISTRIBUTED_OPTIONS } from '../../../engine/console/database-console.ts';
 import { FigureConsole } from '../../../engine/console/figure/figure-console.ts';
+import { SimulationConsole } from '../../../engine/console/simulation-console.ts';
 import { LevelError, toLevelError } from '../../../engine/level/errors.ts';
 import { SURVIVALS } from '../../../engine/sim/actions.ts';
 
@@ -31,20 +32,24 @@ function members({ prototype }: { prototype: object }, ...others: string[]): str
 }
 
 test('the console page lists every member of the consoles', () => {
-  const faults = 'Time and faults';
   expect(documented('The embedded database', 'Choosing the storage')).toEqual(
     members(FerrisConsole, 'load'),
   );
-  expect(documented('The Raft cluster', faults)).toEqual(members(ClusterConsole));
-  expect(documented('The distributed database', faults)).toEqual(members(DatabaseConsole, 'db'));
+  const common = members(SimulationConsole, 'act', 'toString');
+  const own = (names: string[]): string[] => names.filter((name) => !common.includes(name));
+  expect(documented('Time and faults')).toEqual(common);
+  expect(documented('The Raft cluster')).toEqual(own(members(ClusterConsole)));
+  expect(documented('The distributed database')).toEqual(own(members(DatabaseConsole, 'db')));
   expect(documented('The figure on the page')).toEqual(members(FigureConsole));
 });
 
 test('the console page names every option of the simulations', () => {
   for (const name of Object.keys(CLUSTER_OPTIONS))
-    expect(section('The Raft cluster')).toContain(`\`${name}\``);
+    expect(section('The Raft cluster') + section('Time and faults')).toContain(`\`${name}\``);
   for (const name of Object.keys(DISTRIBUTED_OPTIONS))
-    expect(section('The distributed database')).toContain(`\`${name}\``);
+    expect(section('The distributed database') + section('Time and faults')).toContain(
+      `\`${name}\``,
+    );
   for (const name of SURVIVALS) expect(section('Time and faults')).toContain(`\`'${name}'\``);
 });
 

@@ -11,17 +11,27 @@
 import {
   type AdminCall,
   COMMIT_PATHS,
-  type InspectCall,
+  type ExternalCall,
+  FORMS,
+  fromJsonRequest,
   isLinkWord,
   type ProgramCall,
+  toJsonRequest,
 } from '../../engine.ts';
-import { boolean, type Guard, integer, listOf, oneOf } from '../../play/action-schema.ts';
+import {
+  actionParser,
+  boolean,
+  type Guard,
+  integer,
+  listOf,
+  oneOf,
+} from '../../play/action-schema.ts';
 import { letterOf } from '../nodes.ts';
 import { type ClusterAction, clusterLabel, parseClusterAction } from '../raft/actions.ts';
 
 /** These figures do not load the SQL layer. */
 type RunCall = Exclude<ProgramCall, { run: 'sql' }>;
-type Command = RunCall | AdminCall | InspectCall;
+type Command = RunCall | AdminCall | ExternalCall;
 
 export type DatabaseAction = (
   | Exclude<ClusterAction, { do: 'put' | 'get' | 'tell' | 'command' }>
@@ -51,11 +61,15 @@ const isWord = (value: unknown): value is string => typeof value === 'string' &&
 const isWords = listOf(isWord, ACCOUNTS_MAX);
 const isPairOf = (isValid: Guard<number>) => (value: unknown) =>
   listOf(isValid, 2)(value) && (value as number[]).length === 2;
+const isText = (value: unknown): boolean => typeof value === 'string';
+const isWhole = integer();
+const hasWhole = (names: string[]) => (value: unknown) =>
+  names.every((name) => isWhole(Object(value)[name]));
 
 const doctor = { doctor: isAccount, doctors: isCount };
 const RUNS: { readonly [T in RunCall['run']]: Checks<OfRun<T>> } = {
   open: { accounts: isCount, amount: isAmount },
-  transfer: { from: isAccount, to: isAccount, amount: isAmount },
+  transfer: { from: isAccount, to: isAccount, amount: isWhole },
   sum: { accounts: isCount },
   swap: { keys: isPairOf(isAccount) },
   append: { list: isAccount },
@@ -70,14 +84,30 @@ const RUNS: { readonly [T in RunCall['run']]: Checks<OfRun<T>> } = {
   'put all': { keys: isWords, value: isWord },
 };
 const ADMIN: { readonly [T in AdminCall['admin']]: Checks<OfAdmin<T>> } = {
-  split: { at: isWord },
-  move: { key: isWord, from: isNode, to: isNode },
+  split: { at: isText },
+  move: { key: isText, from: isNode, to: isNode },
   leave: { key: isWord, from: isNode },
   coordinate: { nodes: (value) => Array.isArray(value) && value.length > 0 && value.every(isNode) },
   remove: { node: isNode },
   drain: { node: isNode, isWanted: boolean },
   path: { path: oneOf(COMMIT_PATHS) },
-  retain: { retention: () => false }, // no figure accepts this action from a link
+  retain: { retention: (one) => one === undefined || hasWhole(['bytesMax', 'ageMsMax'])(one) },
+};
+/** The fields of requests, except those that hold bytes. A coordinator checks a commit's batch. */
+const REQUEST_FIELDS: Checks<Fields> = {
+  id: Number.isSafeInteger,
+  node: isNode,
+  hold: isWhole,
+  limit: integer(1),
+  waitMs: isWhole,
+  readVersion: isWhole,
+  reverse: boolean,
+  form: oneOf(FORMS),
+  moment: hasWhole(['version', 'timeMs']),
+  after: hasWhole(['log', 'version', 'index', 'timeMs']),
+  stamps: listOf(isWhole, Number.POSITIVE_INFINITY),
+  openEnded: listOf(isWhole, Number.POSITIVE_INFINITY),
+  call: (value) => 'admin' in (parseCommand(value) ?? {}),
 };
 
 /** Validates untrusted input as an action. */
@@ -102,25 +132,26 @@ function parseOwn({ do: verb, perSecond, between, isCut }: Fields) {
 }
 
 function parseCommand(given: unknown): Command | undefined {
-  if (typeof given !== 'object' || given === null) return undefined;
-  const { run, admin, ask } = given as Fields;
-  if (ask === 'inspect') return pick(given as Fields, { ask }, { id: Number.isSafeInteger });
-  if (isKeyOf(RUNS, run)) return pick(given as Fields, { run }, RUNS[run]);
-  return isKeyOf(ADMIN, admin) ? pick(given as Fields, { admin }, ADMIN[admin]) : undefined;
+  const { run, admin, ask } = Object(given) as Fields;
+  if (ask !== undefined) return parseRequest(given as ExternalCall);
+  const [head, table] = run === undefined ? [{ admin }, ADMIN] : [{ run }, RUNS];
+  const parse = actionParser(table as never);
+  const { do: name, ...fields } = parse({ ...Object(given), do: run ?? admin }) ?? {};
+  return name === undefined ? undefined : ({ ...head, ...fields } as Command);
 }
 
-function isKeyOf<T extends object>(table: T, name: unknown): name is keyof T {
-  return typeof name === 'string' && Object.hasOwn(table, name);
-}
-
-/** Returns the fields listed in `checks`, if all of them are valid. */
-function pick(given: Fields, head: Fields, checks: Readonly<Record<string, unknown>>) {
-  const picked: Record<string, unknown> = { ...head };
-  for (const [name, isValid] of Object.entries(checks)) {
-    if (!(isValid as (value: unknown) => boolean)(given[name])) return undefined;
-    picked[name] = given[name];
+/** Decodes and encodes a request, which checks its type and its bytes, and drops unknown fields. */
+function parseRequest(given: ExternalCall): ExternalCall | undefined {
+  if (given.ask === 'forget')
+    return isWhole(given.id) ? { ask: given.ask, id: given.id } : undefined;
+  try {
+    const request = fromJsonRequest(given);
+    const call = request && { ...toJsonRequest(request), id: given.id };
+    const fields = Object.entries(call ?? {});
+    return fields.every(([name, one]) => REQUEST_FIELDS[name]?.(one) ?? true) ? call : undefined;
+  } catch {
+    return undefined;
   }
-  return picked as unknown as Command;
 }
 
 /** Returns a short label for an action's button and branch. */
@@ -131,7 +162,8 @@ export function databaseLabel(action: DatabaseAction): string {
     return `${action.isCut ? 'Cut' : 'Restore'} ${action.between.map(letterOf).join(' – ')}`;
   if (action.do !== 'command') return clusterLabel(action);
   const { command } = action;
-  if ('ask' in command) return 'Read /system';
+  if ('ask' in command)
+    return command.ask === 'inspect' ? 'Read /system' : `Request: ${command.ask}`;
   return 'run' in command ? runLabel(command) : adminLabel(command);
 }
 

@@ -233,7 +233,7 @@ function withVersion(
   const nothing = { writes: [], transaction: undefined, node, atTicks };
   for (let empty = state.version + 1; empty < version; empty++)
     log.push({ version: empty, record: 'no-op', outcome: 'done', ...nothing });
-  const written = writes === undefined ? [] : writesIn(writes.batch);
+  const written = writes === undefined ? [] : writesIn(writes.batch, writes.openEnded, state);
   const shown = written.map(({ key, value }) => ({
     key,
     value: value?.replace(/ #[\d.]+$/, ''),
@@ -244,7 +244,7 @@ function withVersion(
   const accounts = { ...state.accounts };
   for (const { key, value } of shown) {
     if (!key.startsWith(ACCOUNT)) continue;
-    if (value === undefined) delete accounts[key];
+    if (Number.isNaN(Number(value))) delete accounts[key];
     else accounts[key] = Number(value);
   }
   return { ...state, version, log: log.slice(-VERSIONS_MAX), accounts };
@@ -261,12 +261,17 @@ function transactionOf(writes: readonly WriteView[]): TransactionName | undefine
   return undefined;
 }
 
-function writesIn(batch: Uint8Array): WriteView[] {
+function writesIn(batch: Uint8Array, open: readonly number[], state: DatabaseState): WriteView[] {
   const writes: WriteView[] = [];
+  let index = 0;
   readBatch(batch, (kind, key, value) => {
     const isDeleted = kind === KIND_DELETE || kind === KIND_DELETE_RANGE;
     const shown = kind === KIND_PUT ? text(value) : '…';
-    writes.push({ key: text(key), value: isDeleted ? undefined : shown });
+    const isOpenEnded = open.includes(index++);
+    const isInRange = (one: string) => one > text(key) && (isOpenEnded || one < text(value));
+    const covered = kind === KIND_DELETE_RANGE ? Object.keys(state.accounts).filter(isInRange) : [];
+    for (const one of [text(key), ...covered])
+      writes.push({ key: one, value: isDeleted ? undefined : shown });
   });
   return writes;
 }

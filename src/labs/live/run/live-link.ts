@@ -3,15 +3,13 @@
 //
 //     [{ do: 'run', ticks: 4_500_000 }, { do: 'crash', node: 1 }, { do: 'run', ticks: 200_000 }]
 
-import { DATABASE_BEHAVIOR_VERSION } from '../../../kit/engine.ts';
+import { DATABASE_BEHAVIOR_VERSION, LINK_TICKS_MAX } from '../../../kit/engine.ts';
 import { decodeLink, encodeLink, type Opened } from '../../../kit/play/link.ts';
 import { type DatabaseAction, parseDatabaseAction } from '../../../kit/worlds/database/actions.ts';
 import type { DatabaseScenario } from '../../../kit/worlds/database/scenario.ts';
 import type { LiveHistory, TimedAction } from './live-run.ts';
 import type { LiveSetup } from './setup.ts';
 
-/** Opening a link replays the whole run, so its length is limited. */
-export const LINK_TICKS_MAX = 300_000_000;
 const TOO_LONG = 'A link can hold at most five minutes of simulated time.';
 
 const CONSOLE_SIZES = [3, 4, 5, 6, 7, 8];

@@ -167,7 +167,11 @@ describe('a cluster', () => {
     expect(await resultOf(enter("f.server('S2').scan()"))).toMatch(/^\[\['z', '1[^']*'\]\]$/);
     await expect(enter("f.server('A').scan()")).rejects.toThrow('A is a coordinator');
     await enter("f.act({ do: 'crash', node: 'S2' })");
-    expect((await enter('f.scan()'))[0]).toContain('Some ranges have no running replica');
+    for (const read of ["f.get('z')", 'f.scan()', "f.scan('z')", "f.sql('SELECT * FROM t')"])
+      await expect(enter(read), read).rejects.toThrow('has no running replica');
+    expect(await resultOf(enter("f.get('a')"))).toMatch(/^'1/);
+    expect(await resultOf(enter("f.get('b')"))).toBe('undefined');
+    expect(await resultOf(enter("f.scan({ lt: 'm' })"))).toMatch(/^\[\['a'/);
   });
 
   test('of a challenge is read and played', { tags: 'extended' }, async () => {
