@@ -24,7 +24,7 @@ import { FerrisError } from '../base/errors.ts';
 import { layout, magic, reserved, u16, u32, u64, viewOf } from '../base/layout.ts';
 
 /** The first 32 bytes of a stream. */
-const StreamHeader = layout('stream header', {
+export const StreamHeader = layout('stream header', {
   magic: magic('FDB_???\0', 'identifies the kind of stream'),
   version: u16('version of the format', 'version'),
   headerBytes: u16('size of this header: 32', 'length'),
@@ -49,7 +49,7 @@ export interface StreamFormat {
   readonly noun: string;
 }
 
-const TRAILER_BYTES = 8;
+export const Trailer = layout('trailer', { count: u64('number of files or keys', 'length') });
 
 /** No writer produces a larger chunk, so a greater length indicates corruption. */
 const CHUNK_BYTES_MAX = 80 << 20;
@@ -81,8 +81,8 @@ export class ChunkWriter {
 
   /** @param count a total that the reader checks against its own count */
   trailer(count: number): Uint8Array<ArrayBuffer> {
-    const payload = new Uint8Array(TRAILER_BYTES);
-    viewOf(payload).setBigUint64(0, BigInt(count), true);
+    const payload = new Uint8Array(Trailer.size);
+    Trailer.write(viewOf(payload), 0, { count });
     return this.#chunk(payload, 0);
   }
 
@@ -139,7 +139,7 @@ export class ChunkReader {
     if (this.#end - this.#start < ChunkHeader.size) return undefined;
     const { length, crc } = ChunkHeader.read(viewOf(this.#buffer), this.#start);
     if (length > CHUNK_BYTES_MAX) throw this.#corrupt('has a chunk that exceeds the maximum size');
-    const size = ChunkHeader.size + (length === 0 ? TRAILER_BYTES : length);
+    const size = ChunkHeader.size + (length === 0 ? Trailer.size : length);
     if (this.#end - this.#start < size) return undefined;
     const payload = this.#buffer.slice(this.#start + ChunkHeader.size, this.#start + size);
     if (crc32(payload, 0, payload.length, this.#crc) !== crc)

@@ -2,7 +2,7 @@
 // format, and docs/decisions/0007 for the contents of values.
 
 import { show } from '../base/bytes.ts';
-import { type Span, type SpanKind, viewOf } from '../base/layout.ts';
+import { type Span, type SpanKind, shifted, viewOf } from '../base/layout.ts';
 import { varintSize } from '../base/varint.ts';
 import { BatchHeader, readBatch } from './batch.ts';
 import {
@@ -27,17 +27,14 @@ const VERBS: Record<EntryKind, string> = {
 
 const KINDS_DOC = '0 delete, 1 put, 2 merge, 3 expiring put, 4 range delete';
 
-/** Returns the spans of a batch, which must pass `checkBatch`. */
+/** Returns the spans of a batch. @throws FERRIS_CORRUPTION if it is malformed */
 export function describeBatch(bytes: Uint8Array, offset = 0): Span[] {
-  const spans: Span[] = BatchHeader.spans(viewOf(bytes), 0).map((span) => ({
-    ...span,
-    offset: offset + span.offset,
-  }));
+  const spans: Span[] = [];
   readBatch(bytes, (kind, key, value, sequence) => {
-    const last = spans[spans.length - 1] as Span;
+    const last = spans.at(-1) ?? { offset, size: BatchHeader.size };
     spans.push(describeEntry(kind, key, value, sequence, last.offset + last.size));
   });
-  return spans;
+  return [...BatchHeader.spans(viewOf(bytes), 0).map((span) => shifted(span, offset)), ...spans];
 }
 
 function describeEntry(

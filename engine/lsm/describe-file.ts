@@ -90,7 +90,7 @@ function describeRecord(payload: Uint8Array, offset: number): Span[] {
 function describeSuperblock(bytes: Uint8Array): Span {
   const { length: size } = bytes;
   if (size < HEADER_BYTES)
-    return { ...opaque(bytes, 0, 'too short to be a superblock'), kind: 'corrupt' };
+    return { ...opaque(bytes, 0, 'too short for a header'), name: 'a superblock', kind: 'corrupt' };
   const children = [describeHeader(SUPERBLOCK_FORMAT, bytes)];
   const kind = decodeBranches(bytes.subarray(HEADER_BYTES)) ? 'header' : 'corrupt';
   const doc = 'the branches of the history of the database, and their checksum';

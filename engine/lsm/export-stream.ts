@@ -13,7 +13,7 @@ import { ChunkReader, ChunkWriter, type StreamFormat } from './chunk-stream.ts';
 import { countKeys } from './copied-entries.ts';
 import { KIND_EXPIRING, KIND_MERGE, KIND_PUT } from './entry.ts';
 
-const EXPORT_FORMAT: StreamFormat = { magic: 'FDB_EXP\0', version: 1, noun: 'an export' };
+export const EXPORT_FORMAT: StreamFormat = { magic: 'FDB_EXP\0', version: 1, noun: 'an export' };
 
 /** Encodes batches as the chunks of an export. */
 export class ExportWriter {

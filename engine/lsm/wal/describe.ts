@@ -116,7 +116,7 @@ function reserve(offset: number, size: number): Span {
   return { name: 'reserve', kind: 'padding', offset, size, doc };
 }
 
-function describeSafely(
+export function describeSafely(
   payload: Uint8Array,
   offset: number,
   describePayload: DescribePayload,
