@@ -10,6 +10,11 @@ export function grouped(value: number): string {
   return value.toLocaleString('en-US');
 }
 
+/** Like `plural`, for a count that may need thousands separators: "12,500 rows". */
+export function counted(count: number, one: string, many = `${one}s`): string {
+  return `${grouped(count)} ${count === 1 ? one : many}`;
+}
+
 /** Joins names as in prose: "A, B and C". */
 export function listText(items: readonly (string | number)[]): string {
   return items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;

@@ -235,7 +235,7 @@ const NUMBERS = 'no one two three four five six seven eight nine ten'.split(' ')
 
 export function headlineOf({ feat, name }: Challenge, { anomaly, moves }: Finding): string {
   const count = counted(moves).length;
-  return `I ${feat(anomaly.amount)} by turning off ${name}, in ${NUMBERS[count] ?? count} moves.`;
+  return `I ${feat(anomaly.amount)} by turning off ${name}, in ${NUMBERS[count] ?? count} move${count === 1 ? '' : 's'}.`;
 }
 
 /** A challenge is saved with the reader's progress as an exercise of its page. */

@@ -14,6 +14,7 @@ import { onMount, untrack } from 'svelte';
 import ClusterMap from '../../kit/draw/cluster/ClusterMap.svelte';
 import { machineName } from '../../kit/draw/cluster/names.ts';
 import { LivePlayer } from '../../kit/play/live-player.svelte.ts';
+import { counted } from '../../kit/ui/format.ts';
 import Icon from '../../kit/ui/Icon.svelte';
 import LiveButton from '../../kit/ui/LiveButton.svelte';
 import Menu from '../../kit/ui/Menu.svelte';
@@ -85,7 +86,7 @@ function killOrRestart(node: number | undefined): void {
   <header>
     <p class="ui-note">
       <span>Total balance <b>${moneyIn(database)}</b></span>
-      after {database.ended.committed.toLocaleString('en')} commits
+      after {counted(database.ended.committed, 'commit')}
     </p>
     <LiveButton isAvailable={target !== undefined} onpress={() => killOrRestart(target)}>
       <Prose text={missing ? `Restart ${machineName(missing)}` : 'Kill the leader'} />

@@ -21,6 +21,7 @@ function takeOpening(): ReactiveRun {
 import { onMount, tick, untrack } from 'svelte';
 import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
 import { moneyIn } from '../../kit/worlds/database/state.ts';
+import { counted } from '../../kit/ui/format.ts';
 import Lazy, { preload } from '../../kit/ui/Lazy.svelte';
 import { LivePlayer } from '../../kit/play/live-player.svelte.ts';
 import { isEmbedded } from '../../kit/page/keep-run.svelte.ts';
@@ -207,7 +208,7 @@ function branchName({ history }: LiveMoment): string {
           <p class="live-total">
             <span>Total balance</span>
             <b>{total === undefined ? '–' : `$${total}`}</b>
-            <span>after {commits.toLocaleString('en')} commits</span>
+            <span>after {counted(commits, 'commit')}</span>
           </p>
           <LiveActions state={database} {setup} act={actOnMap} />
         {/if}

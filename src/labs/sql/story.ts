@@ -3,7 +3,7 @@
 import type { Recorded } from '../../kit/engine.ts';
 import { captionText, GLANCE_MS } from '../../kit/play/caption.ts';
 import { type Passage, STEPS_MAX, type StepDraft } from '../../kit/play/steps.ts';
-import { grouped, listText } from '../../kit/ui/format.ts';
+import { listText } from '../../kit/ui/format.ts';
 import { counted, durationText } from './counted.ts';
 import type { LabEvent } from './events.ts';
 import type { LabState, StatementState } from './state.ts';
@@ -138,7 +138,7 @@ function readStep(passage: LabPassage, { reads, keysRead }: StatementState): Dra
   let caption = `The client reads ${listText(reads.map(({ keyCount, strip }) => `${counted(keyCount, 'key')} of ${strip}`))}.`;
   const route = passage.after.isOnStore ? 'from the store' : 'over the network';
   if (whole)
-    caption = `The client scans the whole ${whole.kind} ${whole.name}, and fetches all ${grouped(whole.keyCount)} keys ${route}.`;
+    caption = `The client scans the whole ${whole.kind} ${whole.name}, and fetches ${whole.keyCount > 1 ? 'all ' : ''}${counted(whole.keyCount, 'key')} ${route}.`;
   else if (index && table)
     caption = `The client reads entries of ${index.name}, and looks up only the rows that they point to.`;
   const motionMs = Math.min(keysRead * MOTION_MS_PER_KEY, MOTION_MS_MAX);

@@ -47,7 +47,7 @@ function share(part: number, rest: number): string {
 </dl>
 {#if reading.wrongAnswers > 0}
   <p class="ui-bad" role="alert">
-    {reading.wrongAnswers} responses were incorrect. This is a bug, so please report it.
+    {plural(reading.wrongAnswers, 'incorrect response')}. This is a bug, so please report it.
   </p>
 {/if}
 

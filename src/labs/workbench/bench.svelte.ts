@@ -8,7 +8,7 @@ import {
 } from '../../kit/engine.ts';
 import { WorkerClient, type WorkerError } from '../../kit/page/worker-client.ts';
 import { download } from '../../kit/ui/download.ts';
-import { grouped } from '../../kit/ui/format.ts';
+import { counted, grouped } from '../../kit/ui/format.ts';
 import type { Host } from './host.ts';
 import { LOAD_DEFAULT, type LoadSettings, validateLoad } from './load.ts';
 import { defaultTuning, START_OPENING, START_TUNING } from './options.ts';
@@ -185,7 +185,7 @@ class Bench {
     this.opened = opened;
     this.tuning = opened.tuning;
     const { records, openMs } = opened;
-    const found = records === 0 ? '' : ` ${grouped(records)} records were replayed from the log.`;
+    const found = records === 0 ? '' : ` Recovery replayed ${counted(records, 'record')}.`;
     this.#setStatus(`${how} in ${openMs.toFixed(1)} ms.${found}`);
   }
 
@@ -238,7 +238,7 @@ export const bench = new Bench();
 
 function verdictOf({ valid, files, tables, entries, bytes, problems }: VerifyReport): string {
   if (valid)
-    return `Verified ${grouped(files.length)} files, ${grouped(tables)} tables, ${grouped(entries)} entries, ${grouped(bytes)} bytes. All checksums are valid.`;
+    return `Verified ${counted(files.length, 'file')}, ${counted(tables, 'table')}, ${counted(entries, 'entry', 'entries')}, ${grouped(bytes)} bytes. All checksums are valid.`;
   const [first] = problems;
-  return `${grouped(problems.length)} problems. The first: ${first?.file}, ${first?.code}: ${first?.message}`;
+  return `${counted(problems.length, 'problem')}. The first: ${first?.file}, ${first?.code}: ${first?.message}`;
 }

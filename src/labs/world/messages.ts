@@ -5,7 +5,7 @@ import type { Caption } from '../../kit/play/caption.ts';
 import { actionsAt } from '../../kit/play/history.ts';
 import type { PlayerOf } from '../../kit/play/player.svelte.ts';
 import { sentence } from '../../kit/play/sentence.ts';
-import { capitalize } from '../../kit/ui/format.ts';
+import { capitalize, plural } from '../../kit/ui/format.ts';
 import { short } from '../../kit/worlds/lsm/words.ts';
 import { isClient, letterOf } from '../../kit/worlds/nodes.ts';
 import type { MessageView } from '../../kit/worlds/projections/cluster-network.ts';
@@ -77,7 +77,7 @@ export function fieldsOf({ scenario, run }: ClusterPlayer, message: MessageView)
 function valueText(name: string, value: unknown): string {
   if (name === 'leader') return value ? letterOf(value as number) : 'unknown';
   if (value instanceof Uint8Array)
-    return name === 'value' ? short(text(value)) : `${value.length} bytes`;
+    return name === 'value' ? short(text(value)) : plural(value.length, 'byte');
   if (name === 'entries') {
     const [first, ...more] = value as { index: number }[];
     return first ? `${more.length + 1}, from index ${first.index}` : 'none';

@@ -131,6 +131,7 @@ test('every button does what it says, under load', { tag: '@phone' }, async ({ p
   await expect(said(bench)).toContainText('Compacted into one run.', { timeout: 60_000 });
   await press(bench, 'Verify');
   await expect(said(bench)).toContainText('All checksums are valid', { timeout: 60_000 });
+  await expect(said(bench)).not.toContainText(/\b1 (files|tables|entries)/);
   for (const [name, fileName] of [
     ['Download a backup', 'workbench.backup'],
     ['Download an export', 'workbench.export'],

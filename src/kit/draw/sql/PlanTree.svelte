@@ -1,7 +1,7 @@
 <script lang="ts">
 // A query plan as an indented tree, like the output of EXPLAIN. Rows flow upward.
 import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
-import { grouped } from '../../ui/format.ts';
+import { counted, grouped } from '../../ui/format.ts';
 import { firstMisestimate } from '../../worlds/sql/misestimate.ts';
 
 interface Props {
@@ -12,9 +12,6 @@ interface Props {
 let { plan, hasEstimates = false }: Props = $props();
 
 const wrong = $derived(hasEstimates ? firstMisestimate(plan)?.node : undefined);
-
-const counted = (count: number, unit: string): string =>
-  `${grouped(count)} ${unit}${count === 1 ? '' : 's'}`;
 </script>
 
 {#snippet branch(node: PlanNode)}

@@ -6,7 +6,7 @@ import type { SqliteSource } from '../../../../engine/sql/transfer/load/source.t
 import { loadSteps } from '../../../../engine/sql/transfer/load/steps.ts';
 import type { Row } from '../../../../engine/sql/values/value.ts';
 import { FerrisError } from '../../../kit/engine.ts';
-import { grouped } from '../../../kit/ui/format.ts';
+import { counted, grouped } from '../../../kit/ui/format.ts';
 import type { OpenAction } from '../actions.ts';
 import type { OnProgress } from '../events.ts';
 import { bytesOf, changedError, chunksOf, type DatabaseBlobs } from '../files.ts';
@@ -120,7 +120,7 @@ export function* loadDatabase(
       // From the first row on, the load reads most pages only once.
       if (!isCopying) source.releaseAsRead();
       isCopying = true;
-      const text = `Loading: ${grouped(rows)} of ${grouped(totalRows)} rows…`;
+      const text = `Loading: ${grouped(rows)} of ${counted(totalRows, 'row')}…`;
       onProgress({ text, fraction: rows / (totalRows || 1) });
       step = steps.next();
       continue;

@@ -11,7 +11,7 @@ import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
 import { analyzeStatement, quoteName } from '../../../../engine/sql/transfer/quote.ts';
 import { FerrisError } from '../../../kit/engine.ts';
-import { grouped } from '../../../kit/ui/format.ts';
+import { counted, grouped } from '../../../kit/ui/format.ts';
 import {
   CREATE_CUSTOMERS,
   CREATE_ORDERS,
@@ -266,7 +266,7 @@ export class LabDatabase {
     let rowCount = 0;
     for (const call of calls) {
       rowCount += load(this.#backend, typeof call === 'string' ? { text: call } : call).changes;
-      this.#onProgress({ text: `Loading ${table}: ${grouped(rowCount)} rows…` });
+      this.#onProgress({ text: `Loading ${table}: ${counted(rowCount, 'row')}…` });
     }
     load(this.#backend, { text: analyzeStatement(table) });
     this.#analyzed.add(table);
