@@ -2,8 +2,8 @@
 // The inspector's view of one file: an annotated window of bytes, with navigation. The reader can
 // corrupt bytes in a copy to see which checksum detects the change.
 
-import { describeBlockContents, type describeFile, fileKind } from '../engine.ts';
-import { grouped, plural } from '../ui/format.ts';
+import { describeBlockContents, type describeFile } from '../engine.ts';
+import { counted, plural } from '../ui/format.ts';
 import { compressedBlock, partAt, WINDOW_BYTES, windowAt, windowFor } from './file-view.ts';
 import HexGrid from './HexGrid.svelte';
 import { leafAt, leavesOf } from './hex-grid.ts';
@@ -11,17 +11,12 @@ import { leafAt, leavesOf } from './hex-grid.ts';
 interface Props {
   name: string;
   original: Uint8Array;
-  /** Annotates a file that is not in one of the engine's formats. */
-  describe?: typeof describeFile;
+  describe: typeof describeFile;
+  /** Set for a file of the reader's own store, whose checksums are not verified. */
+  isOwn?: boolean;
 }
-let { name, original, describe }: Props = $props();
+let { name, original, describe, isOwn = false }: Props = $props();
 
-const KINDS = {
-  wal: 'a write-ahead log',
-  table: 'a sorted table',
-  manifest: 'a manifest',
-  superblock: 'a superblock',
-} as const;
 const NARROW_ROWS = 10;
 const ROWS = 20;
 const ROWS_MIN = 7;
@@ -35,10 +30,6 @@ let widthPx = $state(1000);
 /** The start offsets of parts seen so far, which avoid rescanning a long log from the beginning. */
 const known = new Set<number>();
 
-const kind = $derived(fileKind(name, bytes));
-const otherKind = $derived(
-  name.endsWith('/receipts') ? 'the receipts of a shared database’s writes' : 'not a database file',
-);
 const near = $derived.by(() => {
   let best: number | undefined;
   for (const offset of known) if (offset <= from && offset > (best ?? 0)) best = offset;
@@ -89,7 +80,7 @@ function undoChanges(): void {
 <div class="ui-stack" bind:clientWidth={widthPx}>
   <p class="what">
     <b class="ui-mono" translate="no">{name}</b>
-    {describe ? 'a file from your store' : kind ? KINDS[kind] : otherKind}, {grouped(bytes.length)} bytes
+    {isOwn ? 'a file from your store' : view.file.name}, {counted(bytes.length, 'byte')}
   </p>
   <div class="ui-row" role="group" aria-label="Navigation">
     {#if last > 0}
@@ -154,8 +145,10 @@ function undoChanges(): void {
           </li>
         {/each}
       </ul>
-    {:else if !describe}
-      <p>{kind ? 'All checksums in view are valid.' : 'There is nothing to check.'}</p>
+    {:else if !isOwn}
+      <p>
+        {view.file.children ? 'All checksums in view are valid.' : 'There is nothing to check.'}
+      </p>
     {/if}
   </div>
   {#if changed.length > 0}

@@ -10,11 +10,10 @@ import { leavesOf } from './hex-grid.ts';
 useDeflate();
 
 export const WINDOW_BYTES = 1024;
-/** The largest file that the page loads. */
-export const FILE_BYTES_MAX = 256 << 20;
 
 export interface WindowView {
-  readonly from: number;
+  /** The whole file, named for its kind. It has children if its format is known. */
+  readonly file: Span;
   readonly bytes: Uint8Array;
   /** The fields in the window, named by path. Offsets are relative to the window. */
   readonly spans: readonly Span[];
@@ -43,7 +42,7 @@ export function windowAt(
     ({ span }) => span.offset < to && span.offset + span.size > from,
   );
   return {
-    from,
+    file: whole,
     bytes: bytes.subarray(from, to),
     spans: leaves.map(({ span, path }) => clipped({ ...span, name: path }, from, to)),
     parts,

@@ -2,15 +2,17 @@
 // The file inspector. Files can be dropped, chosen, taken from the storage lab, or read from this
 // browser's databases. Nothing is uploaded.
 
-import { FILE_BYTES_MAX } from '../../kit/draw/file-view.ts';
-import { browseOpfs } from '../../kit/engine.ts';
+import { browseOpfs, type describeFile } from '../../kit/engine.ts';
+import { download } from '../../kit/ui/download.ts';
 import { grouped } from '../../kit/ui/format.ts';
 import Lazy from '../../kit/ui/Lazy.svelte';
 import Panel from '../../kit/ui/Panel.svelte';
 import type { ListedFile } from './lab-files.ts';
 
+const FILE_BYTES_MAX = 256 << 20;
+
 let files: readonly ListedFile[] = $state.raw([]);
-let shown: { readonly name: string; readonly bytes: Uint8Array } | undefined = $state.raw();
+let shown = $state.raw<{ name: string; original: Uint8Array; describe: typeof describeFile }>();
 let status = $state('');
 let over = $state(false);
 let picker: HTMLInputElement;
@@ -39,24 +41,33 @@ function openDatabases(): void {
   void list(find, 'This site has no databases in this browser.');
 }
 
-async function show({ name, read }: ListedFile, listed = files): Promise<void> {
+async function show(file: ListedFile, listed = files): Promise<void> {
   files = listed;
   try {
-    shown = { name, bytes: await read() };
+    shown = { name: file.name, original: await bytesOf(file), ...(await import('./describe.ts')) };
     status = '';
   } catch (error) {
-    status = `${name} can’t be read: ${(error as Error).message}`;
+    shown = undefined;
+    status = `${file.name} can’t be read: ${(error as Error).message}`;
   }
+}
+
+function bytesOf({ sizeBytes, read }: ListedFile): Promise<Uint8Array> {
+  if (sizeBytes <= FILE_BYTES_MAX) return read();
+  throw new Error('it is too large to open in a browser. Use npm run dump instead.');
 }
 
 function take(file: File | null | undefined): void {
   if (!file) return;
-  if (file.size > FILE_BYTES_MAX) {
-    status = `${file.name} is too large to open in a browser. Use npm run dump instead.`;
-    return;
-  }
   const read = async () => new Uint8Array(await file.arrayBuffer());
-  void show({ name: file.name, sizeBytes: file.size, read }, []);
+  const own = { name: file.name, sizeBytes: file.size, read };
+  const unzip = async () => (await import('./zip.ts')).filesInZip(await bytesOf(own));
+  if (/\.zip$/i.test(file.name)) void list(unzip, `${file.name} is an empty archive.`);
+  else void show(own, []);
+}
+
+function save({ name, original }: NonNullable<typeof shown>): void {
+  download(name.slice(name.lastIndexOf('/') + 1), new Blob([original.slice()]));
 }
 
 function drop(event: DragEvent): void {
@@ -94,6 +105,7 @@ function drop(event: DragEvent): void {
           <option value={name}>{name}, {grouped(sizeBytes)} B</option>
         {/each}
       </select>
+      <button class="action" type="button" onclick={() => shown && save(shown)}>Download</button>
     {/if}
   </div>
   <input
@@ -106,10 +118,7 @@ function drop(event: DragEvent): void {
   <p class={{ 'sr-only': !status }} role="status">{status}</p>
   {#if shown}
     {#key shown}
-      <Lazy
-        load={() => import('../../kit/draw/FileView.svelte')}
-        props={{ name: shown.name, original: shown.bytes }}
-      />
+      <Lazy load={() => import('../../kit/draw/FileView.svelte')} props={shown} />
     {/key}
   {:else}
     <p class="empty ui-note ui-center">

@@ -4,8 +4,10 @@ import { onMount } from 'svelte';
 import StoreMap from '../../kit/draw/lsm/StoreMap.svelte';
 import { carriedWrite } from '../../kit/page/carried-write.ts';
 import { isEmbedded, keepRun } from '../../kit/page/keep-run.svelte.ts';
+import { showLoadFailure } from '../../kit/page/load-failure.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import Figure from '../../kit/ui/Figure.svelte';
+import LinkButton from '../../kit/ui/LinkButton.svelte';
 import { storageLab } from '../../kit/worlds/lsm/scenario.ts';
 import Controls from './Controls.svelte';
 
@@ -30,6 +32,11 @@ $effect(() => {
   root.querySelector('.figure-stage')?.scrollIntoView({ block: 'nearest' });
   root.querySelector('.figure-caption')?.scrollIntoView({ block: 'nearest' });
 });
+
+function saveFiles(): void {
+  const { entries, cursor } = player;
+  import('../inspector/zip.ts').then((zip) => zip.downloadStore(entries, cursor), showLoadFailure);
+}
 </script>
 
 <div class="storage-lab" bind:this={root}>
@@ -43,6 +50,7 @@ $effect(() => {
     {#snippet stage()}<StoreMap {player} bind:followed={key} />{/snippet}
     {#snippet controls()}<Controls {player} bind:key bind:value />{/snippet}
   </Figure>
+  <LinkButton class="ui-text" onclick={saveFiles}>Download the store’s files</LinkButton>
 </div>
 
 <style>

@@ -99,7 +99,7 @@ async function fill(): Promise<void> {
   <p role="status">{status}</p>
   {#if file}
     {#key file}
-      <FileView name={file.name} original={file.bytes} {describe} />
+      <FileView name={file.name} original={file.bytes} {describe} isOwn />
     {/key}
   {/if}
 </Panel>
