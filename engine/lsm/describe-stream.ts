@@ -77,7 +77,7 @@ function describeChunk(chunk: Uint8Array, format: StreamFormat, seed: number): S
   }
   if (chunk[at] !== BYTES || length === 1)
     return part('chunk', 'of no known kind', rest('payload', 'corrupt', at, 'malformed'));
-  const kind = span('kind', 'type', at, 1, '2: bytes of the current file');
+  const kind = { ...span('kind', 'type', at, 1, '2: bytes of the current file'), value: BYTES };
   const contents = rest('contents', 'value', at + 1, 'an exact copy, which restore writes out');
   return part('file data', 'continues the file that was started last', kind, contents);
 }

@@ -6,6 +6,7 @@ import { browseOpfs, type describeFile } from '../../kit/engine.ts';
 import { download } from '../../kit/ui/download.ts';
 import { grouped } from '../../kit/ui/format.ts';
 import Lazy from '../../kit/ui/Lazy.svelte';
+import LinkButton from '../../kit/ui/LinkButton.svelte';
 import Panel from '../../kit/ui/Panel.svelte';
 import type { ListedFile } from './lab-files.ts';
 
@@ -66,8 +67,8 @@ function take(file: File | null | undefined): void {
   else void show(own, []);
 }
 
-function save({ name, original }: NonNullable<typeof shown>): void {
-  download(name.slice(name.lastIndexOf('/') + 1), new Blob([original.slice()]));
+function save(): void {
+  if (shown) download(shown.name.split('/').at(-1)!, new Blob([shown.original.slice()]));
 }
 
 function drop(event: DragEvent): void {
@@ -105,7 +106,6 @@ function drop(event: DragEvent): void {
           <option value={name}>{name}, {grouped(sizeBytes)} B</option>
         {/each}
       </select>
-      <button class="action" type="button" onclick={() => shown && save(shown)}>Download</button>
     {/if}
   </div>
   <input
@@ -120,6 +120,7 @@ function drop(event: DragEvent): void {
     {#key shown}
       <Lazy load={() => import('../../kit/draw/FileView.svelte')} props={shown} />
     {/key}
+    {#if files.length > 0}<LinkButton onclick={save}>Download the original</LinkButton>{/if}
   {:else}
     <p class="empty ui-note ui-center">
       Open a file, or drop one here, to see what each of its bytes means. Nothing is uploaded.

@@ -50,8 +50,8 @@ function saveFiles(): void {
     {#snippet stage()}<StoreMap {player} bind:followed={key} />{/snippet}
     {#snippet controls()}<Controls {player} bind:key bind:value />{/snippet}
   </Figure>
-  <LinkButton class="ui-text" onclick={saveFiles}>Download the store’s files</LinkButton>
 </div>
+<LinkButton class="ui-text" onclick={saveFiles}>Download the store’s files</LinkButton>
 
 <style>
 .storage-lab {

@@ -48,11 +48,11 @@ test('the storage lab’s archive opens, and so does a file downloaded from it',
   const { inspector, choose, what, damage } = await openInspector(page);
   await choose(zip);
   await expect(what).toContainText('a write-ahead log');
-  await expect(inspector.getByRole('list', { name: 'Fields' })).toContainText('crab');
-  await inspector.getByRole('combobox', { name: 'File' }).selectOption('storage-lab/superblock-0');
-  await expect(what).toContainText('storage-lab/superblock-0');
-  await choose(await saveWith(button(inspector, 'Download')));
-  await expect(what).toHaveText(/^superblock-0\s+a superblock/);
+  await expect(inspector.getByRole('combobox', { name: 'File' })).toContainText('.sst');
+  const log = await saveWith(button(inspector, 'Download the original'));
+  expect(log.buffer.toString()).toContain('crab');
+  await choose(log);
+  await expect(what).toHaveText(/^\d+\.wal\s+a write-ahead log/);
   await expect(damage).toContainText('All checksums in view are valid');
 
   await choose({ ...zip, buffer: zip.buffer.subarray(0, 100) });
