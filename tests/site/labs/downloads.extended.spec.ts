@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { startFigure, toTheEnd } from '../../support/browser/figure.ts';
+import { startExercise, startFigure, toTheEnd } from '../../support/browser/figure.ts';
 import { watchForTrouble } from '../../support/browser/pages.ts';
 
 interface Saved {
@@ -87,4 +87,12 @@ test('the workbench’s backup and export are explained, also when damaged', asy
     await expect(damage).toContainText('the file is truncated');
   }
   expect(trouble).toEqual([]);
+});
+
+test('a workshop project is listed as text files', async ({ page }) => {
+  await page.goto('workshop/append-and-find/');
+  const zip = await saveWith(button(await startExercise(page, 'workshop/step-1'), 'Download'));
+  const { choose, what } = await openInspector(page);
+  await choose(zip);
+  await expect(what).toContainText('store.ts text, not a database file');
 });
