@@ -3,12 +3,12 @@
 // browser's databases. Nothing is uploaded.
 
 import { browseOpfs, type describeFile } from '../../kit/engine.ts';
+import type { ListedFile } from '../../kit/page/zip.ts';
 import { download } from '../../kit/ui/download.ts';
 import { grouped } from '../../kit/ui/format.ts';
 import Lazy from '../../kit/ui/Lazy.svelte';
 import LinkButton from '../../kit/ui/LinkButton.svelte';
 import Panel from '../../kit/ui/Panel.svelte';
-import type { ListedFile } from './lab-files.ts';
 
 const FILE_BYTES_MAX = 256 << 20;
 
@@ -62,7 +62,7 @@ function take(file: File | null | undefined): void {
   if (!file) return;
   const read = async () => new Uint8Array(await file.arrayBuffer());
   const own = { name: file.name, sizeBytes: file.size, read };
-  const unzip = async () => (await import('./zip.ts')).filesInZip(await bytesOf(own));
+  const unzip = async () => (await import('../../kit/page/zip.ts')).filesInZip(await bytesOf(own));
   if (/\.zip$/i.test(file.name)) void list(unzip, `${file.name} is an empty archive.`);
   else void show(own, []);
 }

@@ -35,7 +35,10 @@ $effect(() => {
 
 function saveFiles(): void {
   const { entries, cursor } = player;
-  import('../inspector/zip.ts').then((zip) => zip.downloadStore(entries, cursor), showLoadFailure);
+  import('../../kit/page/zip.ts').then(
+    (zip) => zip.downloadStore(entries, cursor),
+    showLoadFailure,
+  );
 }
 </script>
 

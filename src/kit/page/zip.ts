@@ -1,10 +1,15 @@
 // ZIP archives: the storage lab downloads its files as one, and the inspector lists the files of any.
 
 import { type UnzipFileInfo, unzipSync, zipSync } from 'fflate';
-import { download } from '../../kit/ui/download.ts';
-import { filesAt } from '../../kit/worlds/lsm/files.ts';
-import { bytesOf } from '../../kit/worlds/projections/files.ts';
-import type { ListedFile } from './lab-files.ts';
+import { download } from '../ui/download.ts';
+import { filesAt } from '../worlds/lsm/files.ts';
+import { bytesOf } from '../worlds/projections/files.ts';
+
+export interface ListedFile {
+  readonly name: string;
+  readonly sizeBytes: number;
+  readonly read: () => Promise<Uint8Array>;
+}
 
 export function downloadStore(...position: Parameters<typeof filesAt>): void {
   const files = filesAt(...position).filter(({ named }) => named !== 'lost');
