@@ -11,7 +11,7 @@ export interface ListedFile {
   readonly read: () => Promise<Uint8Array>;
 }
 
-export function downloadStore(...position: Parameters<typeof filesAt>): void {
+export function saveStore(...position: Parameters<typeof filesAt>): void {
   const files = filesAt(...position).filter(({ named }) => named !== 'lost');
   const entries = files.map((file) => [`storage-lab/${file.name}`, bytesOf(file)]);
   download('storage-lab.zip', new Blob([zipSync(Object.fromEntries(entries))]));

@@ -35,10 +35,7 @@ $effect(() => {
 
 function saveFiles(): void {
   const { entries, cursor } = player;
-  import('../../kit/page/zip.ts').then(
-    (zip) => zip.downloadStore(entries, cursor),
-    showLoadFailure,
-  );
+  import('../../kit/page/zip.ts').then((zip) => zip.saveStore(entries, cursor), showLoadFailure);
 }
 </script>
 

@@ -5,7 +5,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { fixedClock } from '../../../engine/env/clock.ts';
 import { MemoryFiles, Store, text, utf8 } from '../../../src/kit/engine.ts';
 import { NO_PROGRESS, progressFile } from '../../../src/kit/exercise/progress.ts';
-import { downloadStore, filesInZip } from '../../../src/kit/page/zip.ts';
+import { filesInZip, saveStore } from '../../../src/kit/page/zip.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
 import type { LsmAction } from '../../../src/kit/worlds/lsm/world.ts';
@@ -17,11 +17,11 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-async function downloaded(...position: Parameters<typeof downloadStore>) {
+async function downloaded(...position: Parameters<typeof saveStore>) {
   vi.useFakeTimers({ toFake: ['setTimeout'] });
   vi.stubGlobal('document', { createElement: () => ({ click() {} }) });
   const createUrl = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:');
-  downloadStore(...position);
+  saveStore(...position);
   return filesInZip(await (createUrl.mock.lastCall![0] as Blob).bytes());
 }
 
