@@ -9,9 +9,9 @@
 //    and when the transaction's function returns.
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
-import { type KeySpan, successor } from '../lsm/key-span.ts';
-import { type KeyAndValue, OwnScan } from '../txn/own-scan.ts';
-import type { ScannedRange } from '../txn/read-set.ts';
+import type { KeySpan } from '../lsm/key-span.ts';
+import type { KeyAndValue, OwnScan, StoredRead } from '../txn/own-scan.ts';
+import type { ScanState } from '../txn/transaction-state.ts';
 import type { DirectAccess, DirectCursor, PageSource } from './backend.ts';
 import type { Attempt, OpenScan } from './transaction-attempt.ts';
 
@@ -31,13 +31,12 @@ export class TransactionPages implements PageSource, OpenScan {
   hasMore = true;
   readonly #attempt: Attempt;
   readonly #request: ScanRequest;
-  /** The scan's entry in the read set. Undefined until the first page is requested. */
-  #scanned: ScannedRange | undefined;
+  /** Undefined until the first page is requested. */
+  #scan: ScanState | undefined;
   #source: PageSource | undefined;
   #fetching: Promise<readonly KeyAndValue[]> | undefined;
   #consumed = 0;
-  /** The last consumed key, until it has been added to the read set. */
-  #lastKey: Uint8Array | undefined;
+  #consumedKey: Uint8Array | undefined;
 
   constructor(attempt: Attempt, request: ScanRequest) {
     this.#attempt = attempt;
@@ -60,52 +59,36 @@ export class TransactionPages implements PageSource, OpenScan {
   onEntry(key: Uint8Array): void {
     this.#attempt.assertOpen();
     this.#consumed++;
-    this.#lastKey = key;
+    this.#consumedKey = key;
   }
 
   end(): void {
-    this.#recordProgress();
+    if (this.#consumedKey) this.#scan?.extendTo(this.#consumedKey);
     this.#fetching?.then(() => this.#source?.close(false)).catch(() => {});
   }
 
   close(isExhausted: boolean): Promise<void> | undefined {
-    const scanned = this.#scanned;
-    if (scanned === undefined) return undefined;
-    this.#recordProgress();
+    if (this.#scan === undefined) return undefined;
     const { span, limit } = this.#request;
-    if (isExhausted && this.#consumed < limit) {
-      scanned.start = span.start;
-      scanned.end = span.end;
-    }
+    if (isExhausted && this.#consumed < limit) Object.assign(this.#scan.scanned, span);
+    else if (this.#consumedKey) this.#scan.extendTo(this.#consumedKey);
     this.#attempt.removeScan(this);
     return this.#source?.close(isExhausted);
-  }
-
-  #recordProgress(): void {
-    const scanned = this.#scanned;
-    const key = this.#lastKey;
-    if (scanned === undefined || key === undefined) return;
-    const { span, reverse } = this.#request;
-    scanned.start = reverse ? key : span.start;
-    scanned.end = reverse ? span.end : successor(key);
-    this.#lastKey = undefined;
   }
 
   #open(): PageSource {
     const attempt = this.#attempt;
     const { span, reverse, limit, isTracked } = this.#request;
-    const { writes } = attempt.state;
-    const { scanned, storedLimit } = attempt.state.scan(span, reverse, limit, isTracked);
-    this.#scanned = scanned;
+    this.#scan = attempt.state.scan(span, reverse, limit, isTracked);
     attempt.addScan(this);
     if (limit === 0) return NO_PAGES;
-    if (!writes.mayAffect(span)) return attempt.storedPages(span, reverse, limit);
-    const stored = attempt.storedPages(span, reverse, storedLimit);
-    return new MergedPages(stored, new OwnScan(writes, span, reverse), limit);
+    const open = (read: StoredRead) => attempt.storedPages(read, reverse, read.limit);
+    if (!this.#scan.own || !attempt.state.writes.mayAffect(span)) return open({ ...span, limit });
+    return new MergedPages(open, this.#scan.own, limit);
   }
 }
 
-/** The source for a limit of 0, which must not take the transaction's snapshot. */
+/** An exhausted source. A limit of 0 uses it, so as not to take the transaction's snapshot. */
 const NO_PAGES: PageSource = {
   hasMore: false,
   next: async () => [],
@@ -115,19 +98,22 @@ const NO_PAGES: PageSource = {
 /** Stored pages with a transaction's writes applied, up to a limit. */
 class MergedPages implements PageSource {
   hasMore = true;
-  readonly #stored: PageSource;
+  readonly #open: (read: StoredRead) => PageSource;
   readonly #own: OwnScan;
+  #stored = NO_PAGES;
   /** The rest of the current stored page. */
   #merged: Iterator<KeyAndValue> | undefined;
   #remaining: number;
 
-  constructor(stored: PageSource, own: OwnScan, limit: number) {
-    this.#stored = stored;
+  constructor(open: (read: StoredRead) => PageSource, own: OwnScan, limit: number) {
+    this.#open = open;
     this.#own = own;
     this.#remaining = limit;
   }
 
   async next(): Promise<readonly KeyAndValue[]> {
+    if (this.#merged === undefined && !this.#stored.hasMore)
+      this.#stored = this.#open(this.#own.read as StoredRead);
     this.#merged ??= this.#own.merge(await this.#stored.next(), !this.#stored.hasMore);
     const page: KeyAndValue[] = [];
     const count = Math.min(this.#remaining, MERGED_ENTRIES_MAX);
@@ -137,7 +123,7 @@ class MergedPages implements PageSource {
       else page.push(step.value);
     }
     this.#remaining -= page.length;
-    this.hasMore = this.#remaining > 0 && (this.#merged !== undefined || this.#stored.hasMore);
+    this.hasMore = this.#remaining > 0 && this.#own.read !== undefined;
     return page;
   }
 
@@ -158,10 +144,8 @@ export class TransactionCursor implements DirectCursor, OpenScan {
     attempt.assertOpen();
     this.#attempt = attempt;
     const scan = attempt.state.scan(span, reverse, limit, isTracked && !attempt.isSync);
-    if (scan.isAtLimit) return;
-    const range = { gte: span.start, lt: span.end, reverse };
-    const stored = entriesOf(() => direct.scanNow(range, attempt.readSnapshot()));
-    this.#entries = scan.merge(stored, true);
+    if (limit === 0) return;
+    this.#entries = scan.entries((range) => direct.scanNow(range, attempt.readSnapshot()));
     attempt.addScan(this);
   }
 
@@ -184,14 +168,5 @@ export class TransactionCursor implements DirectCursor, OpenScan {
 
   end(): void {
     this.close();
-  }
-}
-
-function* entriesOf(openCursor: () => DirectCursor): Generator<KeyAndValue, void, void> {
-  const cursor = openCursor();
-  try {
-    while (cursor.next()) yield [cursor.key, cursor.value];
-  } finally {
-    cursor.close();
   }
 }

@@ -107,6 +107,18 @@ export function compareBytes(a: Uint8Array, b: Uint8Array, from = 0): number {
   return a.length - b.length;
 }
 
+/** Returns the index of the first of the sorted `keys` that is at least `key`. */
+export function lowerBound(keys: readonly Uint8Array[], key: Uint8Array): number {
+  let low = 0;
+  let high = keys.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (compareBytes(keys[middle] as Uint8Array, key) < 0) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
 /** Reports whether `a` and `b` are equal. It starts at the end, where neighboring keys differ. */
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length) return false;

@@ -1,9 +1,7 @@
 // The context of a statement: where the tables are stored, the limits, and the state
 // that a connection keeps between statements.
 
-import { equalBytes } from '../base/bytes.ts';
 import { Random } from '../base/random.ts';
-import { SEQUENCE_MAX } from '../lsm/entry.ts';
 import type { OwnWrites } from '../txn/own-writes.ts';
 import { Counters } from './counters.ts';
 import { resolveLimits, type SqlLimits } from './limits.ts';
@@ -183,8 +181,6 @@ export function reportConflict(
 ): void {
   if (conflictListeners.length === 0) return;
   // Two writers of one row, such as workers that claim the same job, conflict under any plan.
-  const written = writes.sorted().cursor();
-  written.seek(key, SEQUENCE_MAX);
-  if (written.valid && equalBytes(written.key, key)) return;
+  if (writes.has(key)) return;
   for (const listener of conflictListeners) listener(key);
 }

@@ -14,6 +14,7 @@ import { compareBytes, copyBytes, EMPTY_BYTES } from '../base/bytes.ts';
 import { SlabAllocator } from '../base/slab-allocator.ts';
 import { readVarint, VARINT_BYTES_MAX, varintSize, writeVarint } from '../base/varint.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
+import { union } from './span-set.ts';
 
 const SINGLE_KEY = 0;
 const NO_END = 1;
@@ -23,6 +24,9 @@ const END_LENGTH_BIAS = 2;
 let slabs: SlabAllocator | undefined;
 const SLAB_BYTES = 1 << 13;
 const CAPACITY_BYTES_MIN = 128;
+
+/** More scans than this are joined where they overlap, so that the commit checks each key once. */
+const SEPARATE_SCANS_MAX = 16;
 
 /** The part of its range that a scan in progress has read. */
 export interface ScannedRange {
@@ -62,7 +66,8 @@ export class ReadSet {
 
   /** The encoded read set. A scan counts up to its current position. */
   get bytes(): Uint8Array {
-    for (const scan of this.#scans) this.addSpan(scan);
+    const scans = this.#scans.length > SEPARATE_SCANS_MAX ? union(this.#scans) : this.#scans;
+    for (const scan of scans) this.addSpan(scan);
     if (this.#scans.length > 0) this.#scans = [];
     return this.#size === 0 ? EMPTY_BYTES : this.#bytes.subarray(0, this.#size);
   }

@@ -60,7 +60,8 @@ export class StoreTransaction {
     isTracked: boolean,
   ): Generator<KeyAndValue, void, void> {
     const scan = this.state.scan(span, reverse, limit, isTracked);
-    if (!scan.isAtLimit) yield* scan.merge(this.#storedEntries(span, reverse), true);
+    for (const [key, value] of scan.entries((range) => this.#store.scan(range, this.#snapshot)))
+      yield [key.slice(), value.slice()];
   }
 
   /**
@@ -83,14 +84,5 @@ export class StoreTransaction {
   /** Ends the transaction without writing anything. */
   abandon(): void {
     this.#snapshot?.release();
-  }
-
-  *#storedEntries({ start, end }: KeySpan, reverse: boolean): Generator<KeyAndValue, void, void> {
-    const scan = this.#store.scan({ gte: start, lt: end, reverse }, this.#snapshot);
-    try {
-      while (scan.next()) yield [scan.key.slice(), scan.value.slice()];
-    } finally {
-      scan.close();
-    }
   }
 }

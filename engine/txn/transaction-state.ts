@@ -23,8 +23,9 @@ import { type Batch, walkBatch } from '../lsm/batch.ts';
 import { KIND_DELETE_RANGE, KIND_MERGE } from '../lsm/entry.ts';
 import { type KeySpan, successor } from '../lsm/key-span.ts';
 import type { UserMerge } from '../lsm/operators.ts';
+import type { Scan, ScanRange } from '../lsm/scan.ts';
 import type { Commit } from './committer.ts';
-import { type KeyAndValue, OwnScan } from './own-scan.ts';
+import { type KeyAndValue, OwnScan, type StoredRead } from './own-scan.ts';
 import { type OwnValue, OwnWrites } from './own-writes.ts';
 import { ReadSet, readKeySize, type ScannedRange } from './read-set.ts';
 
@@ -86,9 +87,12 @@ export class TransactionState {
   /**
    * Starts a scan that returns at most `limit` entries.
    * @param isTracked whether a concurrent write to the part that was read is a conflict
+   * @param spare limits the scan to one read of the store, with this many entries beyond `limit`
    */
-  scan(span: KeySpan, reverse: boolean, limit: number, isTracked = true): ScanState {
-    const scan = new ScanState(this.writes, span, reverse, limit);
+  scan({ start, end }: KeySpan, reverse: boolean, limit: number, isTracked = true, spare?: number) {
+    // At read committed, a second read would see a different version.
+    const once = this.isolation === 'read committed' ? this.writes.deletedMax : undefined;
+    const scan = new ScanState(this.writes, { start, end, limit }, reverse, spare ?? once);
     if (isTracked) this.#reads.addScan(scan.scanned);
     return scan;
   }
@@ -200,30 +204,38 @@ export class PointRead {
   }
 }
 
-/** A scan in progress: fetch pages from the snapshot and pass them to `merge` until `isAtLimit`. */
+/** A scan in progress: fetch the pages of `read` and pass them to `merge`, while there is one. */
 export class ScanState {
   /** The part of the range that has been read, including the gaps between its keys. */
   readonly scanned: ScannedRange;
-  /** The number of stored entries that is enough to reach the limit. May be Infinity. */
-  readonly storedLimit: number;
+  /** The stored entries to fetch next, or undefined once the scan is complete. */
+  read: StoredRead | undefined;
+  readonly own: OwnScan | undefined;
   readonly #span: KeySpan;
   readonly #reverse: boolean;
-  readonly #own: OwnScan | undefined;
   #remaining: number;
 
-  constructor(writes: OwnWrites, span: KeySpan, reverse: boolean, limit: number) {
+  constructor(writes: OwnWrites, span: StoredRead, reverse: boolean, spare: number | undefined) {
     this.#span = span;
     this.#reverse = reverse;
-    this.#own = writes.count === 0 ? undefined : new OwnScan(writes, span, reverse);
-    this.#remaining = limit;
-    this.storedLimit = writes.storedLimit(limit);
+    this.own = writes.count === 0 ? undefined : new OwnScan(writes, span, reverse, spare);
+    this.#remaining = span.limit;
+    this.read = span.limit === 0 ? undefined : (this.own?.read ?? span);
     // The scanned range starts out empty, at the key where the scan begins.
     const from = reverse ? span.end : span.start;
     this.scanned = { start: from ?? span.start, end: from ?? span.start };
   }
 
-  get isAtLimit(): boolean {
-    return this.#remaining <= 0;
+  /** Yields the whole scan from a store in this thread, on which `open` starts a scan. */
+  *entries(open: (range: ScanRange) => StoredCursor): Generator<KeyAndValue, void, void> {
+    while (this.read !== undefined) {
+      const cursor = open({ gte: this.read.start, lt: this.read.end, reverse: this.#reverse });
+      try {
+        yield* this.merge(entriesOf(cursor), true);
+      } finally {
+        cursor.close();
+      }
+    }
   }
 
   /**
@@ -231,22 +243,31 @@ export class ScanState {
    * counts as read when it is yielded. Pass the pages in scan order.
    */
   *merge(page: Iterable<KeyAndValue>, isLast: boolean): Generator<KeyAndValue, void, void> {
-    for (const entry of this.#own === undefined ? page : this.#own.merge(page, isLast)) {
-      this.#extendTo(entry[0]);
+    for (const entry of this.own === undefined ? page : this.own.merge(page, isLast)) {
+      this.extendTo(entry[0]);
+      if (--this.#remaining <= 0) this.read = undefined;
       yield entry;
-      if (--this.#remaining <= 0) return;
+      if (this.read === undefined) return;
     }
-    if (!isLast) return;
+    if (isLast || this.own) this.read = this.own?.read;
+    if (this.read !== undefined) return;
     this.scanned.start = this.#span.start;
     this.scanned.end = this.#span.end;
   }
 
-  #extendTo(key: Uint8Array): void {
+  /** Counts the range as read up to and including `key`. */
+  extendTo(key: Uint8Array): void {
     if (this.#reverse) {
       this.scanned.start = copyOf(key);
       this.scanned.end = this.#span.end;
     } else this.scanned.end = successor(key);
   }
+}
+
+type StoredCursor = Pick<Scan, 'key' | 'value' | 'next' | 'close'>;
+
+function* entriesOf(cursor: StoredCursor): Generator<KeyAndValue, void, void> {
+  while (cursor.next()) yield [cursor.key, cursor.value];
 }
 
 /** Returns the error for exceeding the transaction option named `option`. */

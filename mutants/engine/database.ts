@@ -33,8 +33,8 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
     'phantoms',
     [
       'client/transaction.ts',
-      'const scan = this.state.scan(span, reverse, limit, isTracked);',
-      'const scan = this.state.scan(span, reverse, limit, false);',
+      'const scan = this.state.scan(span, reverse, limit, isTracked, spare);',
+      'const scan = this.state.scan(span, reverse, limit, false, spare);',
     ],
     [
       'client/transaction.ts',

@@ -89,7 +89,7 @@ export const STRESS_MUTANTS: readonly StressMutant[] = [
     name: "a scan's limit ignores the transaction's range deletes",
     why: 'the scan fetches only deleted entries, and misses the keys after them',
     failure: /reads of a .* transaction|read committed/,
-    edits: one('txn/own-writes.ts', 'hidesMany ? Number.POSITIVE_INFINITY : limit', 'limit'),
+    edits: one('txn/own-writes.ts', 'hidesMany ? Number.POSITIVE_INFINITY : this', 'this'),
   },
   {
     name: "a range's conflict check skips the frozen memtable",

@@ -11,16 +11,16 @@ export const TRANSACTION_MUTANTS: readonly Pick<Mutant, 'name' | 'edits'>[] = [
     name: 'a scan has read its keys, and not the gap behind them',
     edits: one(
       'txn/transaction-state.ts',
-      '    this.scanned.end = this.#span.end;\n  }\n\n  #extendTo',
-      '  }\n\n  #extendTo',
+      '    this.scanned.end = this.#span.end;\n  }\n\n  /** Counts',
+      '  }\n\n  /** Counts',
     ),
   },
   {
     name: 'own writes are missing from a scan',
     edits: one(
       'txn/transaction-state.ts',
-      'this.#own === undefined ? page',
-      'this.#own !== null ? page',
+      'this.own === undefined ? page',
+      'this.own !== null ? page',
     ),
   },
   {
@@ -107,7 +107,7 @@ export const TRANSACTION_MUTANTS: readonly Pick<Mutant, 'name' | 'edits'>[] = [
     name: 'a scan takes in writes that came after it had begun with an older value',
     edits: one(
       'txn/own-scan.ts',
-      'this.#writes.apply(key, this.#writes.find(key, this.#upTo), stored)',
+      'this.#writes.apply(key, this.#writes.find(key, this.#runs), stored)',
       'stored',
     ),
   },

@@ -33,6 +33,8 @@ export class TransactionFailed extends Error {
 
 const NOTHING = new Uint8Array(0);
 const PAGE_ENTRIES = 1000;
+/** With so few writes, a scan asks for all that they may hide. Share links replay its requests. */
+const FEW_WRITES = 16;
 
 export class SteppedTransaction {
   readonly state: TransactionState;
@@ -81,20 +83,22 @@ export class SteppedTransaction {
     span: KeySpan,
     { limit = Number.POSITIVE_INFINITY, reverse = false, isTracked = true } = {},
   ): Steps<readonly KeyAndValue[]> {
-    const scan = this.state.scan(span, reverse, limit, isTracked);
+    const { count, deletedMax } = this.state.writes;
+    const spare = count <= FEW_WRITES ? Math.max(count, deletedMax) : undefined;
+    const scan = this.state.scan(span, reverse, limit, isTracked, spare);
     const found: KeyAndValue[] = [];
-    let needed = scan.storedLimit;
-    let rest: KeySpan | undefined = span;
     let readPoint: ReadPoint | undefined;
-    while (rest !== undefined && !scan.isAtLimit) {
+    let rest = scan.read;
+    while (rest !== undefined) {
+      const { read } = scan;
       readPoint ??= yield* this.#begin();
-      const range: PageRange = { ...rest, reverse, limit: Math.min(needed, PAGE_ENTRIES) };
+      const range: PageRange = { ...rest, reverse, limit: Math.min(rest.limit, PAGE_ENTRIES) };
       const [page] = (yield* this.#read([range], readPoint)) as [Page];
       const unread = unreadPart(range, page);
-      needed -= unread.count;
-      rest = unread.span;
+      rest = unread.span && { ...unread.span, limit: rest.limit - unread.count };
       for (const entry of scan.merge(entriesOf(page.entries), rest === undefined))
         found.push(entry);
+      if (scan.read !== read) rest = scan.read;
     }
     return found;
   }

@@ -8,6 +8,7 @@
 
 import { compareBytes, sharedPrefixBytes } from '../../base/bytes.ts';
 import { successor } from '../../lsm/key-span.ts';
+import { union } from '../../txn/span-set.ts';
 import {
   type Entry,
   isTracked,
@@ -49,17 +50,6 @@ export class ReadRanges {
     if (compareBytes(range.start, range.end) >= 0) return;
     if (this.#ranges.push(range) >= RECORDED_MAX) this.#ranges = this.reduce();
   }
-}
-
-/** Sorts ranges, and joins those that overlap or touch. */
-function union(ranges: readonly KeyRange[]): KeyRange[] {
-  const joined: { start: Uint8Array; end: Uint8Array }[] = [];
-  for (const { start, end } of [...ranges].sort((a, b) => compareBytes(a.start, b.start))) {
-    const last = joined.at(-1);
-    if (last === undefined || compareBytes(last.end, start) < 0) joined.push({ start, end });
-    else if (compareBytes(last.end, end) < 0) last.end = end;
-  }
-  return joined;
 }
 
 /** Reduces sorted, disjoint ranges to at most `count`, by keeping only the widest gaps. */

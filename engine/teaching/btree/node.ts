@@ -14,7 +14,13 @@
 // 3. A separator need not be a key. The shortest prefix that distinguishes two leaves is enough
 //    (Bayer and Unterauer, 1977).
 
-import { compareBytes, copyOf, EMPTY_BYTES, sharedPrefixBytes } from '../../base/bytes.ts';
+import {
+  compareBytes,
+  copyOf,
+  EMPTY_BYTES,
+  lowerBound,
+  sharedPrefixBytes,
+} from '../../base/bytes.ts';
 import { varintSize } from '../../base/varint.ts';
 
 export type Node = Leaf | Branch;
@@ -176,18 +182,6 @@ export class Branch {
 
 function bytesOf(keys: readonly Uint8Array[]): number {
   return keys.reduce((sum, key) => sum + branchEntryBytes(key), 0);
-}
-
-/** Returns the index of the first key that is at least `key`. */
-export function lowerBound(keys: readonly Uint8Array[], key: Uint8Array): number {
-  let low = 0;
-  let high = keys.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (compareBytes(keys[middle] as Uint8Array, key) < 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 /** Returns the shortest prefix of `after` that sorts after `before`. */

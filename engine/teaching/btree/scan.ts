@@ -7,8 +7,8 @@
 // scans the same way. Sibling links would not work with copy-on-write, because copying a leaf would
 // require copying its neighbors too.
 
-import { compareBytes, copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
-import { Branch, type Leaf, lowerBound, type Node } from './node.ts';
+import { compareBytes, copyOf, EMPTY_BYTES, lowerBound } from '../../base/bytes.ts';
+import { Branch, type Leaf, type Node } from './node.ts';
 import type { Pages } from './pages.ts';
 
 /** The keys from `start` (inclusive) to `end` (exclusive). */

@@ -21,7 +21,7 @@ export default {
   scan: { path: STATE, symbol: 'ScanState.merge', values: ['this.#span.start', 'this.#span.end'] },
   'partial scan': {
     path: STATE,
-    symbol: 'ScanState.#extendTo',
+    symbol: 'ScanState.extendTo',
     values: ['key'],
     note: 'The scan stops at this booking, so the read set ends just after its key.',
   },
