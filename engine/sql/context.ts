@@ -10,7 +10,7 @@ import { resolveLimits, type SqlLimits } from './limits.ts';
 import type { QueryObserver } from './query/observer.ts';
 import { RaceHistory } from './query/race-history.ts';
 import type { Descriptor, ForeignKey, LoadMark, Table } from './storage/schema.ts';
-import type { Insert, Select } from './syntax/ast.ts';
+import type { Delete, Insert, Select, Update } from './syntax/ast.ts';
 import type { Row } from './values/value.ts';
 
 /** The tuple `('sql')`. */
@@ -99,11 +99,8 @@ export interface SqlContext {
   readonly races: RaceHistory;
   /** The last descriptor read for each table. It saves decoding, but never the read itself. */
   readonly tables: Map<string, { key: Uint8Array; value: Uint8Array; descriptor: Descriptor }>;
-  /**
-   * The last plan of each SELECT and INSERT, which is kept for as long as the syntax tree is. Only
-   * query/plan-cache.ts and modify/insert.ts know the types of the plans.
-   */
-  readonly plans: WeakMap<Select | Insert, unknown>;
+  /** The last plan of each statement, for as long as its syntax tree lives (query/plan-cache.ts). */
+  readonly plans: WeakMap<Select | Insert | Update | Delete, unknown>;
   /** The number of times that this client has stored statistics. Older cached plans are replaced. */
   readonly analyses: { count: number };
   /** Reserved IDs, by table ID. */

@@ -12,12 +12,15 @@ import {
   forEachBatch,
   planRows,
   planSelect,
+  type Query,
   sendRows,
   viewPlanner,
 } from './query/index.ts';
-import { runSelect } from './query/plan-cache.ts';
+import { releasePlan, takePlan } from './query/plan-cache.ts';
 import { type Entry, finished, isTracked, observable, type Steps } from './requests.ts';
 import { changeSchema } from './schema/index.ts';
+import { requireTable } from './storage/catalog.ts';
+import type { Table } from './storage/schema.ts';
 import type { Delete, Explain, Insert, Select, Statement, Update } from './syntax/ast.ts';
 import { runPragma } from './system/pragma.ts';
 import type { SqlValue } from './values/value.ts';
@@ -51,6 +54,18 @@ export function executeStatement(
   return runSelect(statement, parameters, context);
 }
 
+function* runSelect(
+  select: Select,
+  parameters: readonly SqlValue[],
+  context: SqlContext,
+): Steps<StatementResult> {
+  const planAnew = (execution: Execution): Steps<Query> => planSelect(select, execution);
+  const cached = yield* takePlan(select, parameters, context, planAnew);
+  yield* sendRows(cached.plan);
+  releasePlan(cached);
+  return { columns: cached.plan.columns, changes: 0 };
+}
+
 function* measureSelect(
   select: Select,
   parameters: readonly SqlValue[],
@@ -73,9 +88,14 @@ function* executeCommand(
     case 'insert':
     case 'update':
     case 'delete': {
-      const change = yield* planChange(statement, new Execution(context, parameters));
-      const { columns } = change;
-      const { rows, changes, lastInsertId } = yield* runChange(change, context);
+      const table = yield* readTarget(statement, context);
+      const planAnew = (execution: Execution): Steps<Change> =>
+        planChange(statement, table, execution);
+      const cached = yield* takePlan(statement, parameters, context, planAnew, table);
+      const { columns } = cached.plan;
+      const { rows, changes, lastInsertId } = yield* runChange(cached.plan, context);
+      // A change to sqlite_sequence plans its expressions as it runs, so its plan serves only once.
+      if (table !== undefined) releasePlan(cached);
       if (rows.length > 0) yield { kind: 'rows', columns, rows };
       return lastInsertId === undefined ? { columns, changes } : { columns, changes, lastInsertId };
     }
@@ -98,13 +118,24 @@ function* executeCommand(
   }
 }
 
-function planChange(statement: Insert | Update | Delete, execution: Execution): Steps<Change> {
+/** Reads the table that a statement changes, or returns undefined for sqlite_sequence. */
+function readTarget(
+  { table: { key, text, span } }: Insert | Update | Delete,
+  context: SqlContext,
+): Steps<Table | undefined> {
+  return key === SEQUENCE_TABLE_NAME ? finished(undefined) : requireTable(context, text, span);
+}
+
+function planChange(
+  statement: Insert | Update | Delete,
+  table: Table | undefined,
+  execution: Execution,
+): Steps<Change> {
   execution.isChange = true;
-  if (statement.table.key === SEQUENCE_TABLE_NAME)
-    return finished(planSequenceChange(statement, execution));
+  if (table === undefined) return finished(planSequenceChange(statement, execution));
   return statement.kind === 'insert'
-    ? planInsert(statement, execution)
-    : planUpdateOrDelete(statement, execution);
+    ? planInsert(statement, table, execution)
+    : planUpdateOrDelete(statement, table, execution);
 }
 
 /** As in PostgreSQL, EXPLAIN ANALYZE runs the statement, including its writes. */
@@ -122,7 +153,7 @@ function* explain(
     if (analyze) yield* forEachBatch(query, function* () {});
     plan = query.explain();
   } else {
-    const change = yield* planChange(statement, execution);
+    const change = yield* planChange(statement, yield* readTarget(statement, context), execution);
     const total: PlanActual = { rows: 0, keys: 0, roundTrips: 0, conflictRanges: 0 };
     if (analyze) ({ changes } = yield* countReads(runChange(change, context), total));
     plan = change.explain();

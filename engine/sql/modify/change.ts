@@ -21,10 +21,9 @@ import type {
   Update,
 } from '../syntax/ast.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import type { ChangedTables } from './changed-tables.ts';
 import { assignedColumn, checkRow, convertRow, findColumnOrId, replaceNulls } from './row-rules.ts';
 
-/** A planned INSERT, UPDATE or DELETE. */
+/** A planned INSERT, UPDATE or DELETE. It can run again after `Execution.reset`. */
 export interface Change {
   /** The names of the RETURNING columns. */
   readonly columns: string[];
@@ -41,9 +40,10 @@ export interface ChangeResult {
 
 export interface Returning {
   readonly columns: string[];
-  readonly rows: Row[];
-  /** Evaluates the clause for a changed row, and appends the result to `rows`. */
+  /** Evaluates the clause for a changed row, and holds the result. */
   add(row: Row): Steps<void>;
+  /** Removes and returns the results so far. */
+  takeRows(): Row[];
   explain(): PlanNode[];
 }
 
@@ -56,12 +56,12 @@ export interface Assignments {
 /** @param named the tables whose columns form the input, starting with the changed one */
 export function* planAssignments(
   assignments: readonly Assignment[],
-  named: readonly NamedTable[],
-  tables: ChangedTables,
+  named: readonly [NamedTable, ...NamedTable[]],
+  execution: Execution,
 ): Steps<Assignments> {
-  const columns = assignments.map(({ column }) => assignedColumn(tables.target.table, column));
+  const columns = assignments.map(({ column }) => assignedColumn(named[0].table, column));
   const values = assignments.map(({ value }) => value);
-  const expressions = yield* planExpressions(values, named, tables.execution);
+  const expressions = yield* planExpressions(values, named, execution);
   return {
     apply: (row, input) => assign(row, columns, expressions.evaluate(input)),
     explain: () => expressions.explain(),
@@ -121,11 +121,10 @@ export function* runChange(
 
 export function* planReturning(
   { returning }: Insert | Update | Delete,
-  tables: ChangedTables,
+  table: Table,
+  execution: Execution,
 ): Steps<Returning | undefined> {
   if (returning.length === 0) return undefined;
-  const { execution } = tables;
-  const { table } = tables.target;
   const columns: string[] = [];
   const list: Expression[] = [];
   for (const result of returning) {
@@ -148,7 +147,10 @@ export function* planReturning(
   const rows: Row[] = [];
   return {
     columns,
-    rows,
+    takeRows() {
+      memory.release();
+      return rows.splice(0);
+    },
     *add(row) {
       const result = yield* expressions.evaluate(row);
       memory.add(rowBytes(result));

@@ -5,7 +5,6 @@ import { SqlError, unsupported } from '../errors.ts';
 import { MemoryAccount } from '../query/execution.ts';
 import type { Execution } from '../query/index.ts';
 import type { Steps } from '../requests.ts';
-import { requireTable } from '../storage/catalog.ts';
 import type { Table } from '../storage/schema.ts';
 import type { Expression, Insert } from '../syntax/ast.ts';
 import { nodesIn } from '../syntax/walk.ts';
@@ -31,53 +30,43 @@ import {
 } from './row-rules.ts';
 import { SequenceIds } from './sequences.ts';
 import type { KeyedRow } from './table-writer.ts';
-import { planUpsert, type Upsert } from './upsert.ts';
-
-/** The part of a plan that depends only on the descriptor, and that `SqlContext.plans` keeps. */
-interface Layout {
-  readonly table: Table;
-  /** The position in the table of each value in a row of the source. */
-  readonly columns: readonly number[];
-  readonly resolutions: KeyResolution[] | undefined;
-}
+import { planUpsert, Upsert } from './upsert.ts';
 
 interface InsertPlan {
   readonly statement: Insert;
+  /** The changes of the current run, to which `upsert` also belongs. */
   readonly tables: ChangedTables;
   readonly source: RowSource;
-  readonly layout: Layout;
+  /** The position in the table of each value in a row of the source. */
+  readonly columns: readonly number[];
+  readonly resolutions: KeyResolution[] | undefined;
   readonly upsert: Upsert | undefined;
   readonly returning: Returning | undefined;
 }
 
 const REMEDY = 'insert fewer rows in each statement';
 
-export function* planInsert(statement: Insert, execution: Execution): Steps<Change> {
-  const { context } = execution;
-  const table = yield* requireTable(context, statement.table.text, statement.table.span);
-  const tables = new ChangedTables(execution, table, REMEDY);
+export function* planInsert(statement: Insert, table: Table, execution: Execution): Steps<Change> {
   const source = yield* planSource(statement, execution);
+  const columns = targetColumns(statement, table, source.width);
   const isUpsert = statement.onConflict.length > 0;
-  let layout = context.plans.get(statement) as Layout | undefined;
-  if (layout?.table !== table || layout.columns.length !== source.width) {
-    const columns = targetColumns(statement, table, source.width);
-    layout = { table, columns, resolutions: keyResolutions(table, statement.or, isUpsert) };
-    context.plans.set(statement, layout);
-  }
-  const upsert = isUpsert ? yield* planUpsert(statement, tables) : undefined;
-  const returning = yield* planReturning(statement, tables);
+  const resolutions = keyResolutions(table, statement.or, isUpsert);
+  const clauses = isUpsert ? yield* planUpsert(statement, table, execution) : [];
+  const returning = yield* planReturning(statement, table, execution);
 
   return {
     columns: returning?.columns ?? [],
-    run: () => insertAll({ statement, tables, source, layout, upsert, returning }),
+    run() {
+      const tables = new ChangedTables(execution, table, REMEDY);
+      const upsert = isUpsert ? new Upsert(tables, clauses) : undefined;
+      return insertAll({ statement, tables, source, columns, resolutions, upsert, returning });
+    },
     explain: () => ({
       operator: 'Insert',
       detail: `on ${table.name}`,
-      children: [
-        ...source.explain(),
-        ...(upsert?.explain() ?? []),
-        ...(returning?.explain() ?? []),
-      ],
+      children: [source, ...clauses.flatMap(({ set, filter }) => [set, filter]), returning].flatMap(
+        (part) => part?.explain() ?? [],
+      ),
     }),
   };
 }
@@ -104,7 +93,7 @@ function* insertAll(plan: InsertPlan): Steps<ChangeResult> {
     ids?.release?.(succeeded);
   }
   const { changes, lastInsertId } = inserter;
-  const rows = returning?.rows ?? [];
+  const rows = returning?.takeRows() ?? [];
   if (inserter.hasInserted && !table.withoutRowid) context.counters.lastInsertId = lastInsertId;
   const isVisible = lastInsertId !== undefined && !table.columns[idColumn(table)]?.hidden;
   return isVisible ? { rows, changes, lastInsertId } : { rows, changes };
@@ -134,7 +123,7 @@ class Inserter {
   constructor(plan: InsertPlan, ids: IdGenerator | undefined) {
     this.#plan = plan;
     this.#ids = ids;
-    this.#resolutions = plan.layout.resolutions;
+    this.#resolutions = plan.resolutions;
   }
 
   /** Inserts a batch of the source's rows. */
@@ -183,8 +172,8 @@ class Inserter {
   }
 
   #newRow(values: Row): Row {
-    const { statement, tables, layout } = this.#plan;
-    const { table, columns } = layout;
+    const { statement, tables, columns } = this.#plan;
+    const { table } = tables.target;
     const row = newRow(table, columns, values, tables.execution);
     replaceNulls(table, row, tables.execution, statement.or);
     convertRow(table, row);

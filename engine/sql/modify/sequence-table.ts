@@ -15,7 +15,6 @@ import { applyAffinity } from '../values/affinity.ts';
 import { isTrue } from '../values/convert.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import { type Change, planAssignments } from './change.ts';
-import { ChangedTables } from './changed-tables.ts';
 import { planSource, targetColumns } from './insert-source.ts';
 import { newRow } from './row-rules.ts';
 import { readSequences, sequenceWrite } from './sequences.ts';
@@ -122,11 +121,7 @@ function* visitMatches(
   const filter = statement.where && (yield* planExpressions([statement.where], named, execution));
   const set =
     statement.kind === 'update'
-      ? yield* planAssignments(
-          statement.assignments,
-          named,
-          new ChangedTables(execution, table, ''),
-        )
+      ? yield* planAssignments(statement.assignments, named, execution)
       : undefined;
   for (const row of yield* readSequences(execution.context)) {
     if (filter && !isTrue((yield* filter.evaluate(row))[0] as SqlValue)) continue;

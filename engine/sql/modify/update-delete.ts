@@ -43,6 +43,7 @@ import { idColumn } from './row-rules.ts';
 import { changesColumn, type KeyedRow, keyBytes } from './table-writer.ts';
 
 interface Plan {
+  /** The changes of the current run. The other fields serve every run. */
   readonly tables: ChangedTables;
   /** Finds the matching rows. Each of its rows starts with all columns of the table. */
   readonly query: Query;
@@ -69,11 +70,9 @@ const REMEDY = 'change fewer rows in each statement, for example by ranges of th
 
 export function* planUpdateOrDelete(
   statement: Update | Delete,
+  table: Table,
   execution: Execution,
 ): Steps<Change> {
-  const { context } = execution;
-  const table = yield* requireTable(context, statement.table.text, statement.table.span);
-  const tables = new ChangedTables(execution, table, REMEDY);
   const target: NamedTable = { name: statement.alias?.text ?? table.name, table };
   const query = yield* planSearch(statement, target, execution);
   const from = statement.kind === 'update' ? statement.from[0]?.span : undefined;
@@ -81,17 +80,20 @@ export function* planUpdateOrDelete(
   if (statement.kind === 'update')
     set = from
       ? joinedAssignments(statement.assignments, table)
-      : yield* planAssignments(statement.assignments, [target], tables);
-  const returning = yield* planReturning(statement, tables);
+      : yield* planAssignments(statement.assignments, [target], execution);
+  const returning = yield* planReturning(statement, table, execution);
   const or = statement.kind === 'update' ? statement.or : undefined;
   const resolutions = set && keyResolutions(table, or);
-  const plan: Plan = { tables, query, from, set, or, resolutions, returning };
-  const isReferenced = context.session.foreignKeys && table.referencedBy.length > 0;
-  const deletesAll = !set && !statement.where && !statement.limit && !returning && !isReferenced;
+  const deletesAll = !set && !statement.where && !statement.limit && !returning;
 
   return {
     columns: returning?.columns ?? [],
-    run: () => (deletesAll ? deleteAll(table, query, execution) : run(plan)),
+    run() {
+      const isReferenced = execution.context.session.foreignKeys && table.referencedBy.length > 0;
+      if (deletesAll && !isReferenced) return deleteAll(table, query, execution);
+      const tables = new ChangedTables(execution, table, REMEDY);
+      return run({ tables, query, from, set, or, resolutions, returning });
+    },
     explain: () => ({
       operator: set ? 'Update' : 'Delete',
       detail: `on ${table.name}`,
@@ -131,7 +133,7 @@ function* run(plan: Plan): Steps<ChangeResult> {
   yield* checkForeignKeys(plan.tables);
   yield* plan.tables.pending.flush();
   if (plan.set) skipAssignedIds(plan.tables);
-  return { changes, rows: plan.returning?.rows ?? [] };
+  return { changes, rows: plan.returning?.takeRows() ?? [] };
 }
 
 /** Returns the number of rows changed, which excludes those that REPLACE or an action changes. */

@@ -1,8 +1,7 @@
 // ON CONFLICT: when a new row duplicates a unique key, skip it or update the existing row instead.
 
 import { invalid } from '../errors.ts';
-import type { PlanNode } from '../plan/explain/plan-node.ts';
-import { type NamedTable, planExpressions, type RowExpressions } from '../query/index.ts';
+import { type Execution, type NamedTable, planExpressions, type RowExpressions } from '../query/index.ts';
 import type { Steps } from '../requests.ts';
 import {
   foldName,
@@ -82,18 +81,13 @@ export class Upsert {
     yield* changeRow(this.#tables, { before, after: target.rekeyed(before, row) });
     return row;
   }
-
-  explain(): PlanNode[] {
-    return this.#clauses.flatMap(({ set, filter }) => [
-      ...(set?.explain() ?? []),
-      ...(filter?.explain() ?? []),
-    ]);
-  }
 }
 
-export function* planUpsert({ alias, onConflict }: Insert, tables: ChangedTables): Steps<Upsert> {
-  const { execution } = tables;
-  const { table } = tables.target;
+export function* planUpsert(
+  { alias, onConflict }: Insert,
+  table: Table,
+  execution: Execution,
+): Steps<Clause[]> {
   const name = alias?.text ?? table.name;
   const named = [
     { name, table },
@@ -104,11 +98,11 @@ export function* planUpsert({ alias, onConflict }: Insert, tables: ChangedTables
   for (const { target, update, span } of onConflict) {
     const keys = target ? [targetKey(target, named[0], span)] : uniqueKeys(table);
     const { assignments = [], where } = update ?? {};
-    const set = update && (yield* planAssignments(assignments, named, tables));
+    const set = update && (yield* planAssignments(assignments, named, execution));
     const filter = where && (yield* planExpressions([where], named, execution));
     clauses.push({ keys, set, filter });
   }
-  return new Upsert(tables, clauses);
+  return clauses;
 }
 
 /**

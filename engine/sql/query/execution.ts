@@ -5,11 +5,17 @@ import type { Counters } from '../counters.ts';
 import type { Environment } from '../expression/scope.ts';
 import { memoryError, PLAN_BYTES_FREE } from '../limits.ts';
 import type { Steps } from '../requests.ts';
-import type { Table, View } from '../storage/schema.ts';
+import type { Descriptor, Table, View } from '../storage/schema.ts';
 import type { ColumnReference, CommonTable } from '../syntax/ast.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 
 const ROOM_FACTOR = 8;
+
+/** A read of the catalog, and its result. */
+export interface DescriptorRead {
+  readonly name: string;
+  readonly descriptor: Descriptor | undefined;
+}
 
 /** The state of a running statement. A cached plan uses it again, with new parameters. */
 export class Execution implements Environment {
@@ -24,6 +30,8 @@ export class Execution implements Environment {
   readonly unplanned: Steps<void>[] = [];
   /** The tables and views whose descriptors the planner has read, by folded name. */
   readonly tables = new Map<string, Table | View>();
+  /** The reads of the catalog on which the plan depends, in order. */
+  readonly descriptorReads: DescriptorRead[] = [];
   /** The estimated size of the rows that all operators are holding. */
   memoryBytes = 0;
   /** The operators that hold rows only to save reads, and the size of those rows. */
@@ -112,7 +120,11 @@ export class Execution implements Environment {
   reset(): void {
     this.#parameters = [];
     this.#nowMs = undefined;
+    this.hasReadSession = false;
     for (const discard of this.#resets) discard();
+    this.memoryBytes = 0;
+    // The state of a transaction refers to all of its writes.
+    if (this.context.transaction) this.context = { ...this.context, transaction: undefined };
   }
 
   now(): number {

@@ -61,15 +61,6 @@ export function* planSelect(
   request?: PlanRequest,
 ): Steps<Query> {
   yield* readTables([select], execution);
-  return yield* planWithTables(select, execution, request);
-}
-
-/** Plans a SELECT whose descriptors are already in `execution.tables`. */
-export function* planWithTables(
-  select: Select,
-  execution: Execution,
-  request?: PlanRequest,
-): Steps<Query> {
   const query = resolveQuery(select, execution, undefined);
   yield* planSubqueries(execution);
   return createQuery(yield* query.plan(request), query.columns, execution);

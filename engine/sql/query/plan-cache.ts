@@ -1,4 +1,4 @@
-// Runs a SELECT with the plan of its previous run, if that plan still applies.
+// Gives a SELECT, INSERT, UPDATE or DELETE the plan of its previous run, if that plan still applies.
 //
 // Every run reads the descriptors of its tables, so it has the same read set with a cached plan as
 // without one. The statement is planned again if:
@@ -11,56 +11,61 @@
 
 import type { SqlContext } from '../context.ts';
 import { type Facts, factsByExecution } from '../plan/optimize/facts.ts';
-import { type DescriptorRead, readTables } from '../plan/resolve/tables.ts';
 import type { Steps } from '../requests.ts';
 import { readDescriptor } from '../storage/catalog.ts';
-import type { Descriptor } from '../storage/schema.ts';
-import type { Select } from '../syntax/ast.ts';
+import type { Table } from '../storage/schema.ts';
+import type { Delete, Insert, Select, Update } from '../syntax/ast.ts';
 import type { SqlValue } from '../values/value.ts';
-import { Execution } from './execution.ts';
-import { planWithTables, type Query, sendRows } from './index.ts';
+import { type DescriptorRead, Execution } from './execution.ts';
 
-interface CachedPlan {
-  readonly reads: readonly DescriptorRead[];
+export interface CachedPlan<Plan> {
+  readonly plan: Plan;
   readonly execution: Execution;
-  readonly query: Query;
+  readonly target: Table | undefined;
   readonly facts: Facts | undefined;
   isIdle: boolean;
 }
 
-/** Runs a SELECT, yields its rows to the driver, and returns the names of its columns. */
-export function* runSelect(
-  select: Select,
+/**
+ * Returns a plan for one run of a statement. Call `releasePlan` if that run succeeds.
+ * @param target the table that the statement changes, whose descriptor the caller has just read
+ */
+export function* takePlan<Plan>(
+  statement: Select | Insert | Update | Delete,
   parameters: readonly SqlValue[],
   context: SqlContext,
-): Steps<{ columns: string[]; changes: 0 }> {
-  let plan = context.plans.get(select) as CachedPlan | undefined;
-  const descriptors: (Descriptor | undefined)[] = [];
-  while (plan !== undefined && descriptors.length < plan.reads.length) {
-    const previous = plan.reads[descriptors.length]!;
-    const descriptor = yield* readDescriptor(context, previous.name);
-    descriptors.push(descriptor);
-    // The catalog returns the same object for as long as a descriptor is unchanged.
-    if (descriptor !== previous.descriptor) plan = undefined;
+  planAnew: (execution: Execution) => Steps<Plan>,
+  target?: Table,
+): Steps<CachedPlan<Plan>> {
+  let cached = context.plans.get(statement) as CachedPlan<Plan> | undefined;
+  // The catalog returns the same object for as long as a descriptor is unchanged.
+  if (cached?.target !== target) cached = undefined;
+  const reads: DescriptorRead[] = [];
+  while (cached !== undefined && reads.length < cached.execution.descriptorReads.length) {
+    const { name, descriptor: previous } = cached.execution.descriptorReads[reads.length]!;
+    const descriptor = yield* readDescriptor(context, name);
+    reads.push({ name, descriptor });
+    if (descriptor !== previous) cached = undefined;
   }
 
-  if (plan?.isIdle) {
-    plan.isIdle = false;
-    plan.execution.bind(context, parameters);
-    if (plan.facts !== undefined && !(yield* plan.facts.stillHold())) plan = undefined;
-  } else plan = undefined;
-
-  if (plan === undefined) {
-    const execution = new Execution(context, parameters);
-    const reads = yield* readTables([select], execution, descriptors);
-    const query = yield* planWithTables(select, execution);
-    plan = { reads, execution, query, facts: factsByExecution.get(execution), isIdle: false };
-    plan.facts?.probes.clear();
-    if (execution.memoryBytes === 0 && !execution.hasReadParameters)
-      context.plans.set(select, plan);
+  if (cached?.isIdle) {
+    cached.isIdle = false;
+    cached.execution.bind(context, parameters);
+    if (cached.facts === undefined || (yield* cached.facts.stillHold())) return cached;
   }
-  yield* sendRows(plan.query);
-  plan.execution.reset();
-  plan.isIdle = true;
-  return { columns: plan.query.columns, changes: 0 };
+
+  const execution = new Execution(context, parameters);
+  execution.descriptorReads.push(...reads);
+  const plan = yield* planAnew(execution);
+  cached = { plan, execution, target, facts: factsByExecution.get(execution), isIdle: false };
+  cached.facts?.probes.clear();
+  if (execution.memoryBytes === 0 && !execution.hasReadParameters)
+    context.plans.set(statement, cached);
+  return cached;
+}
+
+/** Makes a plan available to the next run of its statement. */
+export function releasePlan(cached: CachedPlan<unknown>): void {
+  cached.execution.reset();
+  cached.isIdle = true;
 }

@@ -5,7 +5,6 @@ import { JSON_TABLES } from '../../expression/json/tables.ts';
 import type { Execution } from '../../query/execution.ts';
 import type { Steps } from '../../requests.ts';
 import { isTable, isView, readDescriptor } from '../../storage/catalog.ts';
-import type { Descriptor } from '../../storage/schema.ts';
 import type { CommonTable, Expression, Name, Select } from '../../syntax/ast.ts';
 import { operandsOf, windowOperands } from '../../syntax/walk.ts';
 import { SYSTEM_TABLES } from '../../system/tables.ts';
@@ -13,33 +12,20 @@ import type { TableFunction } from '../../table-function.ts';
 
 type Part = Select | Expression | undefined;
 
-/** A read of the catalog, and its result. */
-export interface DescriptorRead {
-  readonly name: string;
-  readonly descriptor: Descriptor | undefined;
-}
-
-/**
- * Adds the tables and views in `nodes` to `execution.tables`, and returns the reads in order. The
- * planner reports missing tables.
- * @param known the results of the first reads, if the caller has already made them
- */
+/** Adds the tables and views in `nodes` to `execution.tables`. The planner reports missing tables. */
 export function* readTables(
   nodes: readonly Part[],
-  { context, tables }: Execution,
-  known: readonly (Descriptor | undefined)[] = [],
-): Steps<DescriptorRead[]> {
-  const reads: DescriptorRead[] = [];
+  { context, tables, descriptorReads }: Execution,
+): Steps<void> {
   const queue = tableNames(nodes);
   for (const { key, text: name } of queue) {
     if (tables.has(key)) continue;
-    const descriptor =
-      reads.length < known.length ? known[reads.length] : yield* readDescriptor(context, name);
-    reads.push({ name, descriptor });
+    const known = descriptorReads.find((read) => read.name === name);
+    const descriptor = known ? known.descriptor : yield* readDescriptor(context, name);
+    if (!known) descriptorReads.push({ name, descriptor });
     if (isTable(descriptor) || isView(descriptor)) tables.set(key, descriptor);
     if (isView(descriptor)) for (const inner of tableNames([descriptor.select])) queue.push(inner);
   }
-  return reads;
 }
 
 /** Returns the names of the tables and views in `nodes`, their subqueries and their common tables. */

@@ -30,7 +30,7 @@ export default {
   },
   'query.plan': {
     path: `${QUERY}/index.ts`,
-    symbol: 'planWithTables',
+    symbol: 'planSelect',
     line: 'return createQuery(',
     note: 'The planner resolves the names in the query, and then builds its operators.',
     values: [plain('query.columns', 'query.columns.map(({ name }) => name)')],
