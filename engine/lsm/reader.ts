@@ -80,6 +80,7 @@ export class Reader implements ChangesSince {
       entries,
       rangeDeletes,
       skipper,
+      emptySpans: set.emptySpans,
       sequence,
       nowMs,
       merge,

@@ -18,6 +18,7 @@
 
 import { assert } from '../base/assert.ts';
 import type { Cursor, KeyCursor } from './cursor.ts';
+import { EmptySpans } from './empty-spans.ts';
 import type { LookupResult } from './entry.ts';
 import { SortedTables, type Visitor } from './levels.ts';
 import type { TableRecord } from './manifest/edit.ts';
@@ -77,6 +78,7 @@ export class RunSet {
   readonly deepestLevel: number;
   /** For each run of tables that has range deletes, the tables that hold them. Usually empty. */
   readonly deleting: readonly (readonly TableRun[])[];
+  readonly emptySpans = new EmptySpans();
   /** Newest first: each table of level 0, then each deeper level that has tables. */
   readonly #sorted: readonly SortedTables<TableRun>[];
   /** Number of readers that hold this set; see `Runs.pin`. */

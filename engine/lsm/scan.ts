@@ -18,6 +18,7 @@
 import {
   type ByteRange,
   compareBytes,
+  copyOf,
   EMPTY_BYTES,
   equalBytes,
   sharedPrefixBytes,
@@ -31,6 +32,7 @@ import {
   toNextKey,
   VERSION_STEPS_MAX,
 } from './cursor.ts';
+import type { EmptySpans } from './empty-spans.ts';
 import { KIND_EXPIRING, KIND_MERGE, KIND_PUT, SEQUENCE_MAX } from './entry.ts';
 import { expiresMsOf, expiringValue, isExpired } from './expiry.ts';
 import { boundsOf, type KeySpan, limitOf, type ScanRange, successor } from './key-span.ts';
@@ -41,6 +43,8 @@ export type { ScanRange };
 
 /** Number of consecutive hidden keys after which a scan skips ahead. */
 const HIDDEN_KEYS_MIN = 16;
+/** Number of consecutive keys without a value at which a scan first consults the empty spans. */
+const GAP_KEYS_MIN = 8;
 /** A report costs a few lookups, which is little compared with this many steps. */
 export const SKIPS_PER_REPORT = 256;
 
@@ -51,6 +55,7 @@ export interface ScanView extends ScanSource {
   /** The time against which expiry is checked. */
   readonly nowMs: number;
   readonly merge: UserMerge | undefined;
+  readonly emptySpans?: EmptySpans | undefined;
   /** Looks up a key in the same view. If absent, the scan resolves every key by stepping. */
   readonly lookUp?: ((key: Uint8Array) => ResolvedKey) | undefined;
   /** Called with one in `SKIPS_PER_REPORT` of the deleted and expired keys that the scan skips. */
@@ -108,6 +113,11 @@ export class Scan {
   #hiddenKeys = 0;
   /** Number of keys so far that had no value. */
   #skippedKeys = 0;
+  /** Number of consecutive keys with no value and no newer entry, and the first that was sampled. */
+  #gapKeys = 0;
+  #gapKey: Uint8Array = EMPTY_BYTES;
+  /** The cursors can miss later writes, so the scan adds empty spans only until there is one. */
+  readonly #writeCount: number | undefined;
   /** Number of entries so far that were too new to be visible. */
   #newerEntries = 0;
   #failure: unknown;
@@ -120,6 +130,7 @@ export class Scan {
     this.#bounds = boundsOf(range);
     this.#reverse = range.reverse ?? false;
     this.#left = limitOf(range);
+    this.#writeCount = view.emptySpans?.writeCount;
   }
 
   /** The current key. The view is valid until this scan's next call of `next` or `seek`. */
@@ -202,6 +213,7 @@ export class Scan {
   }
 
   #advance(): boolean {
+    this.#gapKeys = 0;
     try {
       return this.#reverse ? this.#backward() : this.#forward();
     } catch (error) {
@@ -245,6 +257,7 @@ export class Scan {
   /** Skips an entry that is too new. If two samples of such entries have the same key, it seeks. */
   #skipNewer(): void {
     const entries = this.#entries;
+    this.#gapKeys = 0;
     if (++this.#newerEntries % VERSION_STEPS_MAX !== 0) {
       entries.next();
       return;
@@ -259,11 +272,30 @@ export class Scan {
   #skipDeleted(): void {
     const { skipper, sequence } = this.#view;
     if (++this.#skippedKeys % SKIPS_PER_REPORT === 0) this.#view.onSkipped?.(this.#key);
+    // Sampling at powers of two adds almost nothing to a long gap.
+    if (++this.#gapKeys >= GAP_KEYS_MIN && (this.#gapKeys & (this.#gapKeys - 1)) === 0) this.#sampleGap();
     if (skipper === undefined || this.#hiddenKeys < HIDDEN_KEYS_MIN) return;
     this.#hiddenKeys = 0;
     if (this.#key !== this.#copy?.bytes) this.#copyKey(this.#key);
     this.#onShown = false;
     skipper.skip(this.#key, sequence, this.#reverse);
+  }
+
+  /** Records the gap so far as an empty span, and seeks past the span that contains `#key`. */
+  #sampleGap(): void {
+    const view = this.#view;
+    const key = copyOf(this.#key);
+    if (this.#gapKeys === GAP_KEYS_MIN) this.#gapKey = key;
+    else if (view.emptySpans?.writeCount === this.#writeCount) {
+      const [first, last] = this.#reverse ? [key, this.#gapKey] : [this.#gapKey, key];
+      view.emptySpans?.add(first, last, this.#gapKeys, view);
+    }
+    const span = view.emptySpans?.find(key, view);
+    if (span === undefined) return;
+    this.#key = key;
+    this.#onShown = false;
+    if (this.#reverse) this.#entries.seekBefore(span.start, SEQUENCE_MAX);
+    else this.#entries.seek(span.end, SEQUENCE_MAX);
   }
 
   #toStart(): void {
@@ -349,7 +381,8 @@ export class Scan {
     for (let steps = 0; entries.valid && equalBytes(entries.key, this.key); steps++) {
       if (steps === VERSION_STEPS_MAX && lookUp) return this.#resolveBy(lookUp);
       const { sequence } = entries;
-      if (sequence <= this.#view.sequence && sequence >= covered) {
+      if (sequence > this.#view.sequence) this.#gapKeys = 0;
+      else if (sequence >= covered) {
         if (entries.kind === KIND_MERGE) {
           operands ??= [];
           operands.push(entries.value);
@@ -368,6 +401,7 @@ export class Scan {
   /** Resolves `#key` with a point lookup, and moves the cursor past its versions. */
   #resolveBy(lookUp: (key: Uint8Array) => ResolvedKey): boolean {
     seekPast(this.#entries, this.#key, this.#reverse);
+    this.#gapKeys = 0; // the seek may have passed a newer entry
     return this.#showResolved(lookUp(this.#key.slice()));
   }
 

@@ -21,9 +21,9 @@
 import { compareBytes } from '../base/bytes.ts';
 import type { Position } from './change-log.ts';
 import { SnapshotStripes } from './compaction/retention.ts';
-import { type Cursor, seekPast } from './cursor.ts';
+import type { Cursor } from './cursor.ts';
 import { LookupResult, SEQUENCE_MAX } from './entry.ts';
-import { isBefore, type KeySpan, spansMeet } from './key-span.ts';
+import { isBefore, type KeySpan, spansMeet, successor } from './key-span.ts';
 import { type Run, type RunSet, TableRun } from './runs.ts';
 
 /** The number of steps after which a conflict check seeks past the other versions of a key. */
@@ -135,7 +135,7 @@ export class Changes {
       (table) => table.record.largestSequence > since && touches(table, span),
     );
     for (const run of frozen === undefined ? [memtable, ...newer] : [memtable, frozen, ...newer]) {
-      const key = deletedIn(run, span, since) ?? writtenIn(run.cursor(), span, since);
+      const key = deletedIn(run, span, since) ?? writtenIn(run.cursor(), span, since, set);
       if (key !== undefined) return key;
     }
     return undefined;
@@ -157,14 +157,17 @@ function touches({ smallestKey, largestKey }: TableRun, { start, end }: KeySpan)
   return compareBytes(largestKey, start) >= 0 && isBefore(smallestKey, end);
 }
 
-function writtenIn(entries: Cursor, { start, end }: KeySpan, since: number) {
+function writtenIn(entries: Cursor, { start, end }: KeySpan, since: number, set: RunSet) {
   entries.seek(start, SEQUENCE_MAX);
   for (let steps = 1; entries.valid; steps++) {
     if (!isBefore(entries.key, end)) return undefined;
     if (entries.sequence > since) return entries.key.slice();
-    // The key's other versions are older still. An occasional seek is cheaper than comparing keys.
-    if (steps % STEPS_PER_SEEK === 0) seekPast(entries, entries.key, false);
-    else entries.next();
+    // The key's other versions are older still, and so is an empty span at the snapshot. An
+    // occasional seek is cheaper than comparing keys.
+    if (steps % STEPS_PER_SEEK === 0) {
+      const empty = set.emptySpans.find(entries.key, { sequence: since, nowMs: Infinity });
+      entries.seek(empty?.end ?? successor(entries.key), SEQUENCE_MAX);
+    } else entries.next();
   }
   return undefined;
 }

@@ -465,6 +465,7 @@ export class Store {
       // The batches are in the log, so they can now become visible to readers.
       for (const payload of payloads) this.#runs.memtable.insertBatch(payload);
     });
+    this.#runs.current.emptySpans.wrote(payloads);
     this.#lastSequence = sequence;
     this.#countGroup(payloads, count);
     if (sync !== 'full' || this.durableSequence >= sequence) this.#acknowledge(sequence);

@@ -194,14 +194,17 @@ test('a flush that drops every entry still runs in slices', () => {
 });
 
 test.each([false, true])(
-  'polling removes the tombstones that it skips (reverse: %s)',
+  'polling removes scattered tombstones (reverse: %s)',
   { tags: 'extended' },
   (reverse) => {
     const fixture = spanned();
     const { store } = fixture;
     const housekeeper = new Housekeeper(store);
     fixture.write((batch) => {
-      for (let i = 0; i < 5_000; i++) batch.put(keyOf(i), keyOf(i)).delete(keyOf(i));
+      for (let i = 0; i < 5_000; i++) {
+        batch.put(keyOf(i), keyOf(i));
+        if (i % 50 > 0) batch.delete(keyOf(i)); // too few in a row for an empty span
+      }
     });
     const entries = () =>
       store
@@ -211,11 +214,11 @@ test.each([false, true])(
           store.stats().memtableEntries,
         );
     const counts = Array.from({ length: 60 }, () => {
-      expect(store.scan({ gt: utf8('0'), lt: utf8('z'), reverse }).next()).toBe(false);
+      for (const scan = store.scan({ reverse }); scan.next(););
       keepHouse(fixture, housekeeper);
       return entries();
     });
-    expect([counts[2], counts.at(-1)]).toEqual([10_002, 2]);
+    expect([counts[2], counts.at(-1)]).toEqual([9902, 102]);
   },
 );
 
