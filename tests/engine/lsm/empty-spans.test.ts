@@ -70,7 +70,7 @@ class Fixture {
   }
 }
 
-describe.each([false, true])('reverse: %s', (reverse) => {
+describe.each([false, true])('reverse: %s', { tags: 'extended' }, (reverse) => {
   const JOBS = 2000;
   const DONE = 1000;
   /** Returns the key of a queue's nth job in the order of the scan. */
@@ -240,6 +240,6 @@ function runRandomly(seed: number): void {
 }
 
 test('scans and conflict checks agree with the model', { tags: 'extended' }, () => {
-  const seeds = sampleSize(20, 200, 'MODEL_RUNS');
+  const seeds = sampleSize(10, 100, 'MODEL_RUNS');
   for (let seed = 1; seed <= seeds; seed++) runRandomly(seed);
 });

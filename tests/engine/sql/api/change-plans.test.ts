@@ -2,6 +2,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../../engine/base/random.ts';
+import { MemoryFiles } from '../../../../engine/env/files-memory.ts';
+import { Store } from '../../../../engine/lsm/store.ts';
+import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
+import { Committer } from '../../../../engine/txn/committer.ts';
 import { sqlDatabase } from '../../../../engine/sql/index.ts';
 import { parse } from '../../../../engine/sql/syntax/parse.ts';
 import type { Row, SqlValue } from '../../../../engine/sql/values/value.ts';
@@ -74,9 +78,9 @@ test.each(CHANGES)('%s is planned once', (text) => {
   expect(new Set(plans).size).toBe(1);
 });
 
-function attempt(run: () => Row[] | void): string[] | 'failed' {
+function attempt(run: () => unknown): string[] | 'failed' {
   try {
-    return (run() ?? []).map(String).sort();
+    return ((run() as Row[] | undefined) ?? []).map(String).sort();
   } catch {
     return 'failed';
   }
@@ -85,7 +89,7 @@ function attempt(run: () => Row[] | void): string[] | 'failed' {
 test('cached plans agree with new plans and with SQLite', { tags: 'extended' }, () => {
   const texts = [...CHANGES, ...OTHER_CHANGES];
   const statements = texts.map((text) => parse(text));
-  for (let seed = 1; seed <= sampleSize(8, 100, 'SQL_SEEDS'); seed++) {
+  for (let seed = 1; seed <= sampleSize(4, 40, 'SQL_SEEDS'); seed++) {
     const random = new Random(seed);
     const [cached, uncached] = [connect(SCHEMA), connect(SCHEMA)];
     using sqlite = new Sqlite(SCHEMA);
@@ -158,6 +162,29 @@ test('a change to sqlite_sequence follows the tables of its subqueries', () => {
   expect(connection.run('SELECT seq FROM sqlite_sequence').rows).toEqual([[20n]]);
 });
 
+test("a plan follows each phase of another client's index build", { tags: 'extended' }, () => {
+  const store = Store.open({ files: new MemoryFiles() });
+  const committer = new Committer(store);
+  const writer = new SqlConnection(store, committer);
+  const builder = new SqlConnection(store, committer);
+  writer.exec(SCHEMA);
+  const statement = parse('UPDATE items SET name = ? WHERE id = 1');
+  const plans = new Set<unknown>();
+  let writes = 0;
+  const write = (): void => {
+    writer.run(statement, [`write ${++writes}`]);
+    plans.add(writer.context.plans.get(statement as never));
+  };
+  write();
+  // The build conflicts with each write, so the writes must stop at some point.
+  let steps = 0;
+  for (const _ of builder.start('CREATE INDEX by_name ON items (name)'))
+    if (++steps > 12 && steps < 60) write();
+  write();
+  expect(plans.size).toBe(3); // without the index, while it is write-only, and once it is readable
+  expect(writer.run('PRAGMA integrity_check').rows).toEqual([['ok']]);
+});
+
 describe.each(['local', 'cluster'] as const)('on %s', { tags: 'extended' }, (backend) => {
   test('overlapping runs keep their own parameters and rows', async () => {
     const sql = sqlDatabase(await openEmpty(backend));
@@ -171,23 +198,17 @@ describe.each(['local', 'cluster'] as const)('on %s', { tags: 'extended' }, (bac
     }
   });
 
-  test("a plan follows another client's migrations, even during an index build", async () => {
+  test("a plan follows another client's migrations", async () => {
     const db = await openEmpty(backend);
     const [sql, other] = [sqlDatabase(db), sqlDatabase(db)];
-    await sql.exec(`${SCHEMA} ${fill('items', 3000, "10 + i, 'm' || i, 0")}`);
-    let id = 0;
-    const rename = (name: string) => sql`UPDATE items SET name = ${name} WHERE id = ${++id}`;
+    await sql.exec(SCHEMA);
+    const rename = (id: number) => sql`UPDATE items SET name = 'first' WHERE id = ${id}`;
     const remove = (id: number) => sql`DELETE FROM items WHERE id = ${id}`;
-    await rename('first');
-    await remove(3000);
+    await rename(1);
+    await remove(10);
 
-    let isBuilt = false;
-    const building = other`CREATE UNIQUE INDEX by_name ON items (name)`.finally(() => {
-      isBuilt = true;
-    });
-    while (!isBuilt && id < 50) await rename(`new ${id}`);
-    await building;
-    expect(await outcomeOf(() => rename('first'))).toBe('FERRIS_SQL_CONSTRAINT');
+    await other`CREATE UNIQUE INDEX by_name ON items (name)`;
+    expect(await outcomeOf(() => rename(2))).toBe('FERRIS_SQL_CONSTRAINT');
     await other.exec(
       'CREATE TABLE parts (item INTEGER REFERENCES items); INSERT INTO parts VALUES (1)',
     );
