@@ -43,7 +43,7 @@ export type { ScanRange };
 
 /** Number of consecutive hidden keys after which a scan skips ahead. */
 const HIDDEN_KEYS_MIN = 16;
-/** Number of consecutive keys without a value at which a scan first consults the empty spans. */
+/** A scan samples a gap of keys without a value at this length, and then each time it doubles. */
 const GAP_KEYS_MIN = 8;
 /** A report costs a few lookups, which is little compared with this many steps. */
 export const SKIPS_PER_REPORT = 256;
@@ -272,8 +272,8 @@ export class Scan {
   #skipDeleted(): void {
     const { skipper, sequence } = this.#view;
     if (++this.#skippedKeys % SKIPS_PER_REPORT === 0) this.#view.onSkipped?.(this.#key);
-    // Sampling at powers of two adds almost nothing to a long gap.
-    if (++this.#gapKeys >= GAP_KEYS_MIN && (this.#gapKeys & (this.#gapKeys - 1)) === 0) this.#sampleGap();
+    const count = ++this.#gapKeys;
+    if (count >= GAP_KEYS_MIN && (count & (count - 1)) === 0) this.#sampleGap();
     if (skipper === undefined || this.#hiddenKeys < HIDDEN_KEYS_MIN) return;
     this.#hiddenKeys = 0;
     if (this.#key !== this.#copy?.bytes) this.#copyKey(this.#key);

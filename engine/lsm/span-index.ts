@@ -17,6 +17,10 @@ interface Slot<T> {
 export class SpanIndex<T extends KeySpan> {
   readonly #slots: Slot<T>[] = [];
 
+  get size(): number {
+    return this.#slots.length;
+  }
+
   add(span: T): void {
     const index = this.#countStartingBefore(span.start, true);
     this.#slots.splice(index, 0, { span, reach: this.#reachAt(index, span) });

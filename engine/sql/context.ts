@@ -99,7 +99,7 @@ export interface SqlContext {
   readonly races: RaceHistory;
   /** The last descriptor read for each table. It saves decoding, but never the read itself. */
   readonly tables: Map<string, { key: Uint8Array; value: Uint8Array; descriptor: Descriptor }>;
-  /** The last plan of each statement, for as long as its syntax tree lives (query/plan-cache.ts). */
+  /** The idle plan of each statement, for as long as its syntax tree lives (query/plan-cache.ts). */
   readonly plans: WeakMap<Select | Insert | Update | Delete, unknown>;
   /** The number of times that this client has stored statistics. Older cached plans are replaced. */
   readonly analyses: { count: number };

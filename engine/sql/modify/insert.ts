@@ -53,6 +53,7 @@ export function* planInsert(statement: Insert, table: Table, execution: Executio
   const resolutions = keyResolutions(table, statement.or, isUpsert);
   const clauses = isUpsert ? yield* planUpsert(statement, table, execution) : [];
   const returning = yield* planReturning(statement, table, execution);
+  const parts = [source, ...clauses.flatMap(({ set, filter }) => [set, filter]), returning];
 
   return {
     columns: returning?.columns ?? [],
@@ -64,9 +65,7 @@ export function* planInsert(statement: Insert, table: Table, execution: Executio
     explain: () => ({
       operator: 'Insert',
       detail: `on ${table.name}`,
-      children: [source, ...clauses.flatMap(({ set, filter }) => [set, filter]), returning].flatMap(
-        (part) => part?.explain() ?? [],
-      ),
+      children: parts.flatMap((part) => part?.explain() ?? []),
     }),
   };
 }

@@ -1,7 +1,12 @@
 // ON CONFLICT: when a new row duplicates a unique key, skip it or update the existing row instead.
 
 import { invalid } from '../errors.ts';
-import { type Execution, type NamedTable, planExpressions, type RowExpressions } from '../query/index.ts';
+import {
+  type Execution,
+  type NamedTable,
+  planExpressions,
+  type RowExpressions,
+} from '../query/index.ts';
 import type { Steps } from '../requests.ts';
 import {
   foldName,

@@ -19,25 +19,27 @@ import type { SqlValue } from '../values/value.ts';
 import { type DescriptorRead, Execution } from './execution.ts';
 
 export interface CachedPlan<Plan> {
+  readonly statement: Select | Insert | Update | Delete;
   readonly plan: Plan;
   readonly execution: Execution;
   readonly target: Table | undefined;
   readonly facts: Facts | undefined;
-  isIdle: boolean;
+  readonly isReusable: boolean;
 }
 
 /**
- * Returns a plan for one run of a statement. Call `releasePlan` if that run succeeds.
+ * Takes a statement's plan out of the cache, or makes one. Call `releasePlan` if the run succeeds.
  * @param target the table that the statement changes, whose descriptor the caller has just read
  */
 export function* takePlan<Plan>(
-  statement: Select | Insert | Update | Delete,
+  statement: CachedPlan<Plan>['statement'],
   parameters: readonly SqlValue[],
   context: SqlContext,
   planAnew: (execution: Execution) => Steps<Plan>,
   target?: Table,
 ): Steps<CachedPlan<Plan>> {
   let cached = context.plans.get(statement) as CachedPlan<Plan> | undefined;
+  context.plans.set(statement, undefined);
   // The catalog returns the same object for as long as a descriptor is unchanged.
   if (cached?.target !== target) cached = undefined;
   const reads: DescriptorRead[] = [];
@@ -48,24 +50,20 @@ export function* takePlan<Plan>(
     if (descriptor !== previous) cached = undefined;
   }
 
-  if (cached?.isIdle) {
-    cached.isIdle = false;
-    cached.execution.bind(context, parameters);
-    if (cached.facts === undefined || (yield* cached.facts.stillHold())) return cached;
-  }
+  cached?.execution.bind(context, parameters);
+  if (cached && (!cached.facts || (yield* cached.facts.stillHold()))) return cached;
 
   const execution = new Execution(context, parameters);
   execution.descriptorReads.push(...reads);
   const plan = yield* planAnew(execution);
-  cached = { plan, execution, target, facts: factsByExecution.get(execution), isIdle: false };
-  cached.facts?.probes.clear();
-  if (execution.memoryBytes === 0 && !execution.hasReadParameters)
-    context.plans.set(statement, cached);
-  return cached;
+  const facts = factsByExecution.get(execution);
+  facts?.probes.clear();
+  const isReusable = execution.memoryBytes === 0 && !execution.hasReadParameters;
+  return { statement, plan, execution, target, facts, isReusable };
 }
 
 /** Makes a plan available to the next run of its statement. */
 export function releasePlan(cached: CachedPlan<unknown>): void {
   cached.execution.reset();
-  cached.isIdle = true;
+  if (cached.isReusable) cached.execution.context.plans.set(cached.statement, cached);
 }

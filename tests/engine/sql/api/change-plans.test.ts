@@ -5,10 +5,10 @@ import { Random } from '../../../../engine/base/random.ts';
 import { MemoryFiles } from '../../../../engine/env/files-memory.ts';
 import { Store } from '../../../../engine/lsm/store.ts';
 import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
-import { Committer } from '../../../../engine/txn/committer.ts';
 import { sqlDatabase } from '../../../../engine/sql/index.ts';
 import { parse } from '../../../../engine/sql/syntax/parse.ts';
 import type { Row, SqlValue } from '../../../../engine/sql/values/value.ts';
+import { Committer } from '../../../../engine/txn/committer.ts';
 import { Sqlite } from '../../../support/sqlite.ts';
 import { sampleSize } from '../../../support/tiers.ts';
 import { openEmpty, outcomeOf } from '../../api/backends.ts';
@@ -74,7 +74,7 @@ test.each(CHANGES)('%s is planned once', (text) => {
     connection.run(statement, [id, 4n]);
     return connection.context.plans.get(statement as never);
   });
-  expect(plans[0]).toHaveProperty('isIdle', true);
+  expect(plans[0]).toHaveProperty('execution');
   expect(new Set(plans).size).toBe(1);
 });
 
@@ -132,13 +132,15 @@ test('each run has its own time and memory budget', () => {
     expect(connection.run(statement).rows).toEqual([[BigInt(nowMs / 1000)]]);
 });
 
-test('an idle plan keeps neither parameters nor a transaction', () => {
+test('the cache keeps neither parameters, a transaction nor a failed run', () => {
   const connection = connect(`${SCHEMA} BEGIN`);
   const statement = parse(CHANGES[0]!);
   connection.run(statement, [1n, 1n]);
   expect(connection.context.plans.get(statement as never)).toMatchObject({
     execution: { parameters: [], context: { transaction: undefined } },
   });
+  expect(() => connection.run(statement, [1n, 100n])).toThrow('CHECK');
+  expect(connection.context.plans.get(statement as never)).toBeUndefined();
 });
 
 test('DELETE without WHERE follows the foreign_keys setting of each run', () => {
