@@ -17,7 +17,7 @@ async function claim(sql: SqlDatabase): Promise<unknown> {
 }
 
 test.each(['local', 'cluster'] as const)('on %s', { tags: 'extended' }, async (backend) => {
-  const sql = sqlDatabase(await openEmpty(backend), { transaction: { ageMsMax: 600_000 } });
+  const sql = sqlDatabase(await openEmpty(backend));
   await sql.exec(`CREATE TABLE jobs (id INTEGER PRIMARY KEY, state TEXT, created INTEGER);
     CREATE INDEX next_job ON jobs (state, created);
     ${fill('jobs', FINISHED + 200, "i, 'new', i")}
