@@ -48,6 +48,7 @@ export class EmptySpans {
 
   /** Records that a reader found no value and no newer entry in `count` keys, `first` to `last`. */
   add(first: Uint8Array, last: Uint8Array, count: number, { sequence, nowMs }: Moment): void {
+    if (this.#spans.size === 0 && count < SPAN_KEYS_MIN) return;
     const span: EmptySpan = { start: first, end: successor(last), sequence, nowMs, earlier: [] };
     const met = this.#spans.overlapping(span);
     if (met.length === 0 && count < SPAN_KEYS_MIN) return;
