@@ -1,36 +1,58 @@
 // Connects a lab's player to its saved run (saved-run.ts).
 
-import { onMount } from 'svelte';
+import { on } from 'svelte/events';
+import { currentBranch } from '../play/branches.ts';
+import { isSame, prepare } from '../play/history.ts';
 import { decodeLink } from '../play/link.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
+import type { AnyScenario } from '../play/scenario.ts';
 import { carriedWrite } from './carried-write.ts';
 import { clearLink, figureOfLink } from './link-figure.ts';
 import { savedRun, saveRun } from './saved-run.ts';
 
-export const isEmbedded = (): boolean => document.documentElement.hasAttribute('data-alone');
+export const isEmbedded = (): boolean =>
+  globalThis.document?.documentElement.hasAttribute('data-alone');
 
-/** Restores the run when the calling component mounts, and saves each later change. */
-export function keepRun(player: AnyPlayer): void {
-  const { scenario } = player;
-  onMount(() => {
-    const saved = isEmbedded() ? undefined : savedRun(scenario);
+/**
+ * Replays the saved run in time slices. A lab awaits this before it hydrates, so early presses wait.
+ * @returns a function that shows the run in a player and saves each change, until it is stopped
+ */
+export async function loadRun(scenario: AnyScenario): Promise<(player: AnyPlayer) => () => void> {
+  const saved = isEmbedded() ? undefined : savedRun(scenario);
+  if (saved) await prepare(scenario, currentBranch(saved.branches).history);
+  return (player) => {
+    player.keepsBranches = true;
     if (saved) player.restore(saved);
+    return $effect.root(() => saveChanges(player));
+  };
+}
+
+function saveChanges(player: AnyPlayer): () => void {
+  const { scenario } = player;
+  let { place } = player;
+  // A reload during a press shows its result, so that the next press continues the run.
+  $effect(() => {
+    if (player.isEdited || isEmbedded()) return;
+    const cursor = player.isPlayingPress ? player.length : player.cursor;
+    place = { branches: player.branches, cursor };
+    saveRun(scenario, place);
   });
 
-  // A reload during playback shows the result, so that the next press continues the run.
+  // A link in the URL outranks the saved run, so it is removed once the run has left it.
+  let previous = player.run.history;
   $effect(() => {
-    const { branches, playing } = player;
-    const cursor = playing ? player.length : player.cursor;
-    if (!isEmbedded()) saveRun(scenario, { branches, cursor });
-  });
-
-  // A link in the URL outranks the saved run, so it is removed once the run differs from it.
-  $effect(() => {
-    const { actions } = player.run.history;
+    const [before, { history }] = [previous, player.run];
+    previous = history;
     if (player.playing && carriedWrite(location.hash)) clearLink();
-    if (!player.playing || figureOfLink(location.hash) !== scenario.id) return;
+    if (figureOfLink(location.hash) !== scenario.id) return;
     const opened = decodeLink(location.hash, scenario);
-    const linked = opened.ok && opened.shared.history.actions;
-    if (JSON.stringify(linked) !== JSON.stringify(actions)) clearLink();
+    const linked = opened.ok && opened.shared.history;
+    if (linked ? isSame(linked, before) && !isSame(linked, history) : player.playing) clearLink();
+  });
+
+  // Back can show a cached page, whose run a later visit to the lab has continued.
+  return on(window, 'pageshow', ({ persisted }) => {
+    const saved = persisted && !isEmbedded() && savedRun(scenario);
+    if (saved && JSON.stringify(saved) !== JSON.stringify(place)) location.reload();
   });
 }

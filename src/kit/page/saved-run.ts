@@ -3,15 +3,13 @@
 
 import { currentBranch } from '../play/branches.ts';
 import type { Place } from '../play/player.svelte.ts';
-import type { AnyAction, AnyEvent, Scenario } from '../play/scenario.ts';
+import type { AnyAction, AnyEvent, AnyScenario, Scenario } from '../play/scenario.ts';
 
-const keyOf = ({ id, version }: { id: string; version: number }): string =>
-  `ferrisdb:run:${id}:${version}`;
+/** A lab with several seeds, or whose runs outlast its version, sets `savedAs`. */
+const keyOf = ({ id, version, savedAs }: AnyScenario & { savedAs?: string }): string =>
+  `ferrisdb:run:${savedAs ?? `${id}:${version}`}`;
 
-export function saveRun<W, A extends AnyAction, S, E extends AnyEvent>(
-  scenario: Scenario<W, A, S, E>,
-  place: Place<A>,
-): void {
+export function saveRun(scenario: AnyScenario, place: Place<AnyAction>): void {
   try {
     sessionStorage.setItem(keyOf(scenario), JSON.stringify(place));
   } catch {

@@ -24,6 +24,8 @@ export interface Branch<A extends AnyAction> {
   readonly history: History<A>;
   /** Cursor position when the reader last left this branch. */
   readonly cursor: number;
+  /** The reader's own branch, if a link has set it aside and the reader has not acted since. */
+  readonly asideId?: number | undefined;
 }
 
 export interface Branches<A extends AnyAction> {
@@ -62,7 +64,8 @@ export function fork<A extends AnyAction, E extends AnyEvent>(
   const from = currentBranch(branches);
   const actions = actionsAt(run, cursor, action, verbs.shorten);
   const history = { ...from.history, actions };
-  if (extendsWhole(run, actions)) return replace(branches, { ...from, history, cursor });
+  if (extendsWhole(run, actions))
+    return replace(branches, { ...from, history, cursor, asideId: undefined });
   return addBranch(branches, history, nameOf(actions, cursor, verbs), cursor);
 }
 
@@ -72,10 +75,11 @@ export function addBranch<A extends AnyAction>(
   history: History<A>,
   name: string,
   cursor: number,
+  asideId?: number,
 ): Branches<A> {
   const from = currentBranch(branches);
   const id = Math.max(...branches.list.map((branch) => branch.id)) + 1;
-  const branch = { id, parent: from.id, forkedAt: cursor, name, history, cursor };
+  const branch = { id, parent: from.id, forkedAt: cursor, name, history, cursor, asideId };
   const kept = replace(branches, { ...from, cursor }).list;
   return { list: trim([...kept, branch], from.id), currentId: id };
 }

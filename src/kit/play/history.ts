@@ -75,10 +75,16 @@ export function scriptOf<W, A extends AnyAction, S, E extends AnyEvent>(
   return { version, scenario: id, seed, actions: script };
 }
 
-/** Histories are plain JSON. */
+/** Histories are plain JSON, in which the order of fields changes when a link is decoded. */
 export function isSame<A extends AnyAction>(one: History<A>, other: History<A>): boolean {
-  return JSON.stringify(one) === JSON.stringify(other);
+  if (one.actions.length !== other.actions.length) return false;
+  return JSON.stringify(one, sortFields) === JSON.stringify(other, sortFields);
 }
+
+const sortFields = (_: string, value: object | null): unknown =>
+  value?.constructor === Object
+    ? Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))
+    : value;
 
 export function isScript<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,

@@ -6,6 +6,7 @@
 
 import { shareLink } from '../engine.ts';
 import {
+  addBranch,
   type Branches,
   cueBranch,
   currentBranch,
@@ -65,6 +66,8 @@ interface Cued<A extends AnyAction> {
 export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPlayer<W, A, S, E> {
   /** The text of the button whose handler is running. It is the caption of a brief step. */
   pressLabel: string | undefined;
+  /** Set in a lab, whose branches are the reader's work, so that a link does not replace them. */
+  keepsBranches = false;
   #branches: Branches<A> = $state.raw() as Branches<A>;
   #refusal: Refusal | undefined = $state.raw();
   /** Identifies the press or link that is waiting for `Scenario.preload`. */
@@ -141,9 +144,9 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPl
       this.isCued && !this.#cued?.isPressed && this.cursor === currentBranch(this.#branches).cursor
     );
   }
-  /** True if a cue has set aside a run that the reader made. */
+  /** True if a cue or a link has set aside a run that the reader made. */
   get hasRunAside(): boolean {
-    const aside = this.isCued && this.#branches.list.find(({ id }) => id === this.#cued?.asideId);
+    const aside = this.#branches.list.find(({ id }) => id === this.#asideId);
     return !!aside && !isScript(this.scenario, aside.history);
   }
   override get step(): Step | undefined {
@@ -272,12 +275,15 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPl
       this.refine(opened.shared);
     });
   }
-  /** Switches to the branch with this history, or replaces all branches if there is none. */
+  /** Switches to the branch with this history, or else adds it. See `keepsBranches`. */
   visit(history: History<A>, cursor: number): void {
     this.useOriginal();
     const known = this.#branches.list.find((branch) => isSame(branch.history, history));
     if (known) this.#showBranch(switchTo(this.#branches, known.id, this.cursor), cursor);
-    else if (isScript(this.scenario, history)) this.replace(history, 'script', cursor);
+    else if (this.keepsBranches) {
+      const asideId = this.#asideId ?? this.#branches.currentId;
+      this.#showBranch(addBranch(this.#branches, history, 'linked', this.cursor, asideId), cursor);
+    } else if (isScript(this.scenario, history)) this.replace(history, 'script', cursor);
     else {
       this.#linked = history;
       this.replace(history, 'linked', cursor);
@@ -313,9 +319,9 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPl
       else this.narrate(this.endOf(moment));
     });
   }
-  /** Returns to the run that the cues have set aside. */
+  /** Returns to the run that the cues or a link have set aside. */
   leaveCue(): void {
-    if (this.#cued && this.isCued) this.switchTo(this.#cued.asideId);
+    if (this.#asideId !== undefined) this.switchTo(this.#asideId);
   }
   /** Switches to an edited engine, and plays one of its runs. */
   useEdited(engine: EditedEngine<W, A, S, E>, first: Run<A, E>): void {
@@ -347,6 +353,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> extends RunPl
   protected override narrate(subject: Subject): void {
     super.narrate(subject);
     if (!this.#pending) this.#notice = undefined;
+  }
+
+  get #asideId(): number | undefined {
+    return (this.isCued ? this.#cued : currentBranch(this.#branches))?.asideId;
   }
 
   get #suggestedHistory(): History<A> | undefined {

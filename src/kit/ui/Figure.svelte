@@ -275,8 +275,7 @@ const view: FigureView = {
     return player.showCue(moment as Moment<A>, isPressed);
   },
   leave() {
-    if (!player.isCued) return;
-    enterTab(ownTab);
+    if (player.isCued) enterTab(ownTab);
     player.leaveCue();
   },
   setPaused: (resume) => (onresume = resume),

@@ -1,16 +1,22 @@
+<script lang="ts" module>
+import { isEmbedded, loadRun } from '../../kit/page/keep-run.svelte.ts';
+import { storageLab } from '../../kit/worlds/lsm/scenario.ts';
+
+const keepRun = await loadRun(storageLab);
+</script>
+
 <script lang="ts">
 // The storage lab: one store, the reader's own keys, and a run that survives a reload.
-import { onMount } from 'svelte';
+import { onMount, setContext } from 'svelte';
 import StoreMap from '../../kit/draw/lsm/StoreMap.svelte';
 import { carriedWrite } from '../../kit/page/carried-write.ts';
-import { isEmbedded, keepRun } from '../../kit/page/keep-run.svelte.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import Figure from '../../kit/ui/Figure.svelte';
-import { storageLab } from '../../kit/worlds/lsm/scenario.ts';
 import Controls from './Controls.svelte';
 
 const player = new Player(storageLab);
-keepRun(player);
+onMount(() => keepRun(player));
+setContext('lab-actions', () => player.run.history.actions); // for Card.svelte
 
 let root: HTMLElement;
 let key = $state('crab');

@@ -17,20 +17,15 @@ let ready = $state(false);
 
 onMount(() => {
   ready = true;
-  const ended = new AbortController();
-  const { signal } = ended;
-  let wasServing = false;
-  addEventListener('pagehide', () => (wasServing = tab.leave()), { signal });
-  addEventListener('pageshow', ({ persisted }) => persisted && wasServing && tab.start(), {
-    signal,
-  });
-  document.addEventListener('visibilitychange', () => tab.setSeen(!document.hidden), { signal });
-  if (location.hash === SERVING) void tab.start();
-  return () => {
-    ended.abort();
-    tab.leave();
-  };
+  followAddress();
+  return () => tab.stop();
 });
+
+/** Only the fragment starts a server after a reload, so it returns after a link to a section. */
+function followAddress(): void {
+  if (tab.phase !== 'out') history.replaceState(history.state, '', SERVING);
+  else if (location.hash === SERVING) void tab.start();
+}
 
 const { phase, report } = $derived(tab);
 const isFull = $derived(SERVERS.every((slot) => report?.taken.includes(slot)));
@@ -42,7 +37,7 @@ const slots = $derived([...new Set([...SERVERS, ...(report?.taken ?? [])])].sort
 const next = $derived(report && slots.find((slot) => !report.taken.includes(slot)));
 
 const SITUATIONS = {
-  out: 'Each open tab can be a server. Start with this one.',
+  out: 'Each open tab can be a server, which keeps its files between visits. Start with this one.',
   starts: 'This tab is opening its files.',
   waits: 'All seven slots are taken. This tab will take over as soon as another one closes.',
   deletes: 'The tabs are closing their files so that the files can be deleted.',
@@ -66,6 +61,9 @@ $effect(() => {
 
 const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
 </script>
+
+<svelte:window onhashchange={followAddress} onpageshow={followAddress} onpagehide={() => tab.stop()} />
+<svelte:document onvisibilitychange={() => tab.setSeen(!document.hidden)} />
 
 <Panel
   style="margin-top: 0"

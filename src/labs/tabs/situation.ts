@@ -20,7 +20,7 @@ export function situationOf({ taken, tabs, bank }: Report): string {
   const leader = tabs.find((tab) => tab.raft?.role === 'leader' && !isSilent(tab));
   if (leader === undefined) return 'The tabs are electing a leader.';
   const leads = `Tab ${letterOf(leader.slot)} is the leader.`;
-  if (bank === undefined) return `${leads} The accounts are being created.`;
+  if (bank === undefined) return `${leads} This tab is reading the accounts.`;
   return here.length === SERVERS.length
     ? `${leads} Close any tab, and the others will continue.`
     : `${leads} Two tabs are a quorum, but can’t tolerate a failure. Open a third.`;

@@ -59,16 +59,6 @@ class Tab {
     }
   }
 
-  /**
-   * Stops the servers when the page is unloaded, even if the browser caches the page. Returns
-   * whether they were running.
-   */
-  leave(): boolean {
-    const isServing = this.phase !== 'out';
-    this.#stop();
-    return isServing;
-  }
-
   setSeen(isSeen: boolean): void {
     this.#notify('setSeen', isSeen);
   }
@@ -81,7 +71,7 @@ class Tab {
     if (this.phase === 'deletes') return;
     const others = this.#channel;
     this.#channel = undefined;
-    this.#stop();
+    this.stop();
     this.phase = 'deletes';
     try {
       await deleteFiles(() => others?.postMessage('stop'));
@@ -112,12 +102,13 @@ class Tab {
     const isNeeded = !isServer(this.slot) && !SERVERS.every((slot) => report.taken.includes(slot));
     if (!isNeeded) this.#freeSinceMs = undefined;
     else if (performance.now() - (this.#freeSinceMs ??= performance.now()) > TAKE_OVER_MS) {
-      this.#stop();
+      this.stop();
       void this.start();
     }
   }
 
-  #stop(): void {
+  /** Stops the servers. An unloaded page must call this, because the browser may cache it. */
+  stop(): void {
     this.#runs++;
     this.#worker.stop();
     this.#channel?.close();
@@ -129,7 +120,7 @@ class Tab {
 
   /** Stops the servers and shows the reason. */
   #end(status: string, failed = false): void {
-    this.#stop();
+    this.stop();
     this.report = undefined;
     this.slot = 0;
     history.replaceState(history.state, '', location.pathname + location.search);

@@ -1,20 +1,21 @@
 <script lang="ts">
 // A client's latest transaction: the results of its reads, and the writes that wait for its commit.
 import { hueOf } from '../../kit/draw/lsm/layout.ts';
-import { short } from '../../kit/worlds/lsm/words.ts';
+import { short, shortKey } from '../../kit/worlds/lsm/words.ts';
 import { type Client, isRead, operationText } from './operations.ts';
-import { type Access, entryOf, isOpen, type LabState, latestOf } from './state.ts';
+import { type Access, entryOf, isOpen, keysOf, type LabState, latestOf } from './state.ts';
 
 let { lab, client, onclick }: { lab: LabState; client: Client; onclick: () => void } = $props();
 
 const tx = $derived(latestOf(lab, client));
+const keys = $derived(keysOf(lab));
 const status = $derived(tx && isOpen(tx) && entryOf(lab, tx) ? 'waiting' : (tx?.status ?? 'idle'));
 
 function resultText({ operation, found }: Access): string {
   if (!found[0]) return 'none';
   return operation.do === 'get'
     ? short(found[0][1])
-    : found.map(([key, value]) => `${short(key)} = ${short(value)}`).join(', ');
+    : found.map(([key, value]) => `${shortKey(key, keys)} = ${short(value)}`).join(', ');
 }
 
 function showNewest(list: HTMLElement): void {
@@ -42,7 +43,7 @@ function showNewest(list: HTMLElement): void {
     {#each tx?.accesses ?? [] as access (access.number)}
       {const { number, operation } = $derived(access)}
       {const text = $derived(
-        operationText(operation) + (isRead(operation) ? ` → ${resultText(access)}` : ''),
+        operationText(operation, keys) + (isRead(operation) ? ` → ${resultText(access)}` : ''),
       )}
       <li
         class={['ui-break', { 'entry-card': !isRead(operation) }]}

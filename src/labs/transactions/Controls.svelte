@@ -18,7 +18,7 @@ import {
   TEXT_LENGTH_MAX,
 } from './operations.ts';
 import { endingsOf, type transactionLab } from './scenario.ts';
-import { dataOf, type LabState, latestOf } from './state.ts';
+import { dataOf, keysOf, type LabState, latestOf } from './state.ts';
 import { suggest } from './suggestion.ts';
 import { isInteger } from './values.ts';
 
@@ -64,7 +64,7 @@ const lesson = new LessonButton(player, () => {
   if (!suggested) return 'Your turn: type any key';
   if (typeof suggested === 'string') return `Replay at ${suggested}`;
   const isRetry = latestOf(lab, suggested.client)?.status === 'aborted';
-  return `${suggested.client}${isRetry ? ' retries' : ''}: ${operationText(suggested)}`;
+  return `${suggested.client}${isRetry ? ' retries' : ''}: ${operationText(suggested, keysOf(lab))}`;
 });
 
 const fieldOf = (index: number) => root.querySelectorAll<HTMLInputElement>('.control')[index];

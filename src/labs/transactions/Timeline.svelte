@@ -4,13 +4,13 @@
 import { machineName } from '../../kit/draw/cluster/names.ts';
 import { hueOf } from '../../kit/draw/lsm/layout.ts';
 import Server from '../../kit/draw/Server.svelte';
-import { short, visible } from '../../kit/worlds/lsm/words.ts';
+import { shortKey, visible } from '../../kit/worlds/lsm/words.ts';
 import { SERVERS, SPLIT_KEY, serverOf } from './cluster.ts';
 import LogHeader from './LogHeader.svelte';
 import { type Area, type Bar, columnOf, layoutOf } from './layout.ts';
 import { operationText } from './operations.ts';
 import { anomalyOf } from './stale-reads.ts';
-import { entryOf, hasWrites, type LabState } from './state.ts';
+import { entryOf, hasWrites, keysOf, type LabState } from './state.ts';
 
 interface Props {
   lab: LabState;
@@ -115,7 +115,7 @@ function follow(view: HTMLElement): void {
             style:--hue={hueOf(key)}
             onclick={() => onkey?.(key)}
           >
-            {#each short(key, 20).split(/(?<=[/:_@])/) as part}{part}<wbr />{/each}
+            {#each shortKey(key, keysOf(lab), 20).split(/(?<=[/:_@])/) as part}{part}<wbr />{/each}
           </b>
         {/if}
       </div>

@@ -1,8 +1,10 @@
 <script lang="ts" module>
+import { loadRun } from '../../kit/page/keep-run.svelte.ts';
 import { type History, prepare } from '../../kit/play/history.ts';
 import { atLevel, startOf, transactionLab } from './scenario.ts';
 
 await prepare(transactionLab);
+const keepRun = await loadRun(transactionLab);
 </script>
 
 <script lang="ts">
@@ -13,7 +15,6 @@ import { addBranch } from '../../kit/play/branches.ts';
 import { carriedWrite } from '../../kit/page/carried-write.ts';
 import { clearLink } from '../../kit/page/link-figure.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
-import { keepRun } from '../../kit/page/keep-run.svelte.ts';
 import Actions from '../../kit/ui/Actions.svelte';
 import Figure from '../../kit/ui/Figure.svelte';
 import { capitalize } from '../../kit/ui/format.ts';
@@ -30,7 +31,7 @@ import TransactionMap from './TransactionMap.svelte';
 import { type LabAction, START } from './world.ts';
 
 const player = new Player(transactionLab);
-keepRun(player);
+onMount(() => keepRun(player));
 
 /** The whole history behind each replay, which may have stopped early. */
 const sources = new WeakMap<object, History<LabAction>>();

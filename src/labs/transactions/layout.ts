@@ -14,6 +14,7 @@ import {
   entryOf,
   hasWrites,
   isOpen,
+  keysOf,
   type LabState,
   type LogEntry,
   latestOf,
@@ -96,12 +97,11 @@ export function columnOf({ log }: LabState, version = 0): number {
 function rowsOf(state: LabState, latest: readonly Transaction[]): KeyRow[] {
   const operations = latest.flatMap(({ accesses }) => accesses.map(({ operation }) => operation));
   const named = [...state.versions, ...operations.filter((one) => one.do !== 'scan')];
-  const keys = [...new Set(named.map(({ key }) => key))];
-  const rows: KeyRow[] = keys.map((key) => ({ key }));
+  const rows: KeyRow[] = [...new Set(named.map(({ key }) => key))].map((key) => ({ key }));
   for (const operation of operations) {
     const span = spanOf(operation);
     if (!rows.some(({ key }) => contains(span, key)))
-      rows.push({ key: text(span.start), placeholder: targetText(operation) });
+      rows.push({ key: text(span.start), placeholder: targetText(operation, keysOf(state)) });
   }
   for (const [index, key] of ['', SPLIT_KEY].entries())
     if (!rows.some((row) => serverOf(row.key) === SERVERS[index]))

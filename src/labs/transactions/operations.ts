@@ -8,7 +8,7 @@ import {
   successor,
   utf8,
 } from '../../kit/engine.ts';
-import { short } from '../../kit/worlds/lsm/words.ts';
+import { short, shortKey } from '../../kit/worlds/lsm/words.ts';
 
 export const CLIENTS = ['Ann', 'Bob'] as const;
 export type Client = (typeof CLIENTS)[number];
@@ -59,23 +59,23 @@ export function compareKeys(a: string, b: string): number {
   return compareBytes(utf8(a), utf8(b));
 }
 
-/** Names an operation's key or range. */
-export function targetText({ do: verb, key }: Read | Write): string {
-  if (verb !== 'scan' || key.includes('..')) return short(key);
-  return key === '' ? 'all keys' : `${short(key)}…`;
+/** Names an operation's key or range, so that it differs from the other `keys`. */
+export function targetText({ do: verb, key }: Read | Write, keys: readonly string[] = []): string {
+  if (verb !== 'scan' || key.includes('..')) return shortKey(key, keys);
+  return key === '' ? 'all keys' : `${shortKey(key, keys)}…`;
 }
 
-export function operationText(operation: Operation): string {
+export function operationText(operation: Operation, keys?: readonly string[]): string {
   switch (operation.do) {
     case 'put':
-      return `put ${targetText(operation)} = ${short(operation.value)}`;
+      return `put ${targetText(operation, keys)} = ${short(operation.value)}`;
     case 'add':
-      return `add ${operation.value} to ${targetText(operation)}`;
+      return `add ${operation.value} to ${targetText(operation, keys)}`;
     case 'commit':
       return operation.crashesLeader ? 'commit, and crash the leader' : 'commit';
     case 'rollback':
       return 'roll back';
     default:
-      return `${operation.do} ${targetText(operation)}`;
+      return `${operation.do} ${targetText(operation, keys)}`;
   }
 }

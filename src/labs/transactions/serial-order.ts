@@ -3,7 +3,7 @@
 //
 // Each round is judged alone, from the data that it began with. A client's transactions keep their order.
 
-import { short } from '../../kit/worlds/lsm/words.ts';
+import { short, shortKey } from '../../kit/worlds/lsm/words.ts';
 import { compareKeys, contains, isRead, spanOf } from './operations.ts';
 import { dataOf, entryOf, isOpen, type LabState, type Transaction } from './state.ts';
 import { sum } from './values.ts';
@@ -93,6 +93,6 @@ function describeDifference(serial: Data, actual: Data): string | undefined {
   const key = keys.find((one) => serial.get(one) !== actual.get(one));
   if (key === undefined) return undefined;
   const [expected, seen] = [serial.get(key), actual.get(key)];
-  if (expected === undefined) return `no key ${short(key)}`;
-  return `${short(key)} = ${short(expected)} instead of ${seen === undefined ? 'nothing' : short(seen)}`;
+  if (expected === undefined) return `no key ${shortKey(key, keys)}`;
+  return `${shortKey(key, keys)} = ${short(expected)} instead of ${seen === undefined ? 'nothing' : short(seen)}`;
 }

@@ -199,3 +199,9 @@ export function changesSince(
       readVersion < version && version < end && spans.some((span) => contains(span, key)),
   );
 }
+
+/** Returns the keys and ranges that the run has used, with repeats. */
+export function keysOf({ versions, transactions }: LabState): string[] {
+  const operations = transactions.flatMap(({ accesses }) => accesses.map((one) => one.operation));
+  return [...versions, ...operations].map(({ key }) => key);
+}

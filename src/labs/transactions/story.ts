@@ -7,7 +7,7 @@ import { type CaptionSource, GLANCE_MS } from '../../kit/play/caption.ts';
 import { code, sentence } from '../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../kit/play/steps.ts';
 import { listText, plural } from '../../kit/ui/format.ts';
-import { word } from '../../kit/worlds/lsm/words.ts';
+import { shortKey, word } from '../../kit/worlds/lsm/words.ts';
 import { letterOf } from '../../kit/worlds/nodes.ts';
 import { contains, isRead, spanOf, targetText } from './operations.ts';
 import { presetOf } from './presets.ts';
@@ -19,6 +19,7 @@ import {
   entryOf,
   hasWrites,
   isOpen,
+  keysOf,
   type LabEvent,
   type LabState,
   latestOf,
@@ -76,9 +77,11 @@ export const events: Descriptions<LabEvent, LabState> = {
     'The crashed coordinator restarts, so that a majority survives the next crash.',
 };
 
+const keyWord = (state: LabState, key: string) => code(shortKey(key, keysOf(state)));
+
 function readText(state: LabState, tx: Transaction, access: Access): CaptionSource {
   const { operation, found, servers, readVersion = 0 } = access;
-  const target = code(targetText(operation));
+  const target = code(targetText(operation, keysOf(state)));
   const value = found[0] ? sentence`${target} = ${word(found[0][1])}` : sentence`no key ${target}`;
   const result =
     operation.do === 'get'
@@ -100,7 +103,7 @@ function readText(state: LabState, tx: Transaction, access: Access): CaptionSour
 
 function writeText(state: LabState, tx: Transaction, { operation }: Access): CaptionSource {
   const { key } = operation;
-  const waits = sentence`${tx.client}’s ${operation.do} ${operation.do === 'add' ? 'to' : 'of'} ${word(key)} waits in the client.`;
+  const waits = sentence`${tx.client}’s ${operation.do} ${operation.do === 'add' ? 'to' : 'of'} ${keyWord(state, key)} waits in the client.`;
   if (operation.do === 'add' && !isInteger(dataOf(state.versions).get(key) ?? '0'))
     return sentence`${waits} The stored value is text, whose bytes an add treats as an integer.`;
   if (operation.do === 'add')
@@ -121,7 +124,7 @@ function decisionText(state: LabState, tx: Transaction): CaptionSource {
     return `${commits}. The transaction read nothing from the servers, so it has no band and cannot conflict.`;
   const conflict = changesSince(state, tx).findLast(({ key }) => key === conflictKey);
   if (conflict && state.isolation === 'snapshot')
-    return sentence`${client} aborts. Both transactions write ${word(conflict.key)}, and ${writerOf(state, conflict) ?? ''} committed first, after ${client}’s snapshot was taken.`;
+    return sentence`${client} aborts. Both transactions write ${keyWord(state, conflict.key)}, and ${writerOf(state, conflict) ?? ''} committed first, after ${client}’s snapshot was taken.`;
   if (conflict) {
     const isNew = !dataOf(state.versions.filter((one) => one.version <= readVersion)).has(
       conflict.key,
@@ -131,14 +134,14 @@ function decisionText(state: LabState, tx: Transaction): CaptionSource {
     const precaution = couldGoFirst(state, tx)
       ? ` It is a precaution: ${client} could be ordered first.`
       : '';
-    return sentence`${client} aborts, because ${writer?.name ?? ''} has ${verb} ${word(conflict.key)} since ${client} read at version ${readVersion}.${precaution}`;
+    return sentence`${client} aborts, because ${writer?.name ?? ''} has ${verb} ${keyWord(state, conflict.key)} since ${client} read at version ${readVersion}.${precaution}`;
   }
   const stale = staleReadsOf(state, tx).filter(({ isRepeated }) => !isRepeated);
   const { missed, isLost } = stale.find((read) => read.isLost) ?? stale[0] ?? {};
   if (missed && isLost)
-    return sentence`${commits}, and overwrites ${word(missed.key)}, which changed after ${client}’s read. ${writerOf(state, missed) ?? ''}’s write is a lost update.`;
+    return sentence`${commits}, and overwrites ${keyWord(state, missed.key)}, which changed after ${client}’s read. ${writerOf(state, missed) ?? ''}’s write is a lost update.`;
   if (missed)
-    return sentence`${commits}, although ${word(missed.key)} changed after ${client}’s read. ${VALIDATES[state.isolation]}.`;
+    return sentence`${commits}, although ${keyWord(state, missed.key)} changed after ${client}’s read. ${VALIDATES[state.isolation]}.`;
   if (tx.validated.length === 0)
     return `${commits}. ${VALIDATES[state.isolation]}, so there is no band to check.`;
   const bands = tx.validated.length > 1 ? 'bands' : 'band';

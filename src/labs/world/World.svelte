@@ -1,13 +1,38 @@
+<script lang="ts" module>
+import { isEmbedded, loadRun } from '../../kit/page/keep-run.svelte.ts';
+import { clearLink, figureOfLink, reveal } from '../../kit/page/link-figure.ts';
+import { clusterOfSize, clusters, OFFERED_SIZES, SIZES } from './scenario.ts';
+import { SWARM_TITLES, swarmId } from './swarm-names.ts';
+
+const LINKED_IDS = [...clusters.map(({ id }) => id), ...[...SWARM_TITLES.keys()].map(swarmId)];
+/** Names the ID and the seed of the cluster that this browser tab showed last. */
+const CHOICE_KEY = 'ferrisdb:raft-lab:1';
+const first = { ...clusterOfSize(5), savedAs: 'world-5:7:1' };
+
+const linkedId = () => LINKED_IDS.find((id) => id === figureOfLink(globalThis.location?.hash));
+
+/** Each cluster and seed has its own saved run, which outlasts a new `BEHAVIOR_VERSION`. */
+async function load(id: string, seed: number) {
+  const found = clusters.find((one) => one.id === id) ?? (await import('./swarm.ts')).swarmOf(id);
+  const savedAs = `${id}:${seed}:1`;
+  const scenario = found && savedAs !== first.savedAs ? { ...found, seed, savedAs } : first;
+  return { scenario, keepRun: await loadRun(scenario) };
+}
+
+const choice = isEmbedded() ? undefined : globalThis.sessionStorage?.getItem(CHOICE_KEY);
+const [lastId = first.id, lastSeed = first.seed] = choice?.split(':') ?? [];
+const opened = await load(linkedId() ?? lastId, Number(lastSeed));
+</script>
+
 <script lang="ts">
 // The Raft lab: a cluster of a chosen size, or the swarm test run for a seed. The figure has
 // the main actions, and a panel below it has the presets and the choice of cluster.
 
-import { onMount } from 'svelte';
+import { onMount, setContext } from 'svelte';
 import { columnsOf } from '../../kit/draw/logs/layout.ts';
 import ClusterFigure from '../../kit/draw/raft/ClusterFigure.svelte';
 import TermTape from '../../kit/draw/TermTape.svelte';
 import { carriedWrite } from '../../kit/page/carried-write.ts';
-import { clearLink, figureOfLink, reveal } from '../../kit/page/link-figure.ts';
 import Actions from '../../kit/ui/Actions.svelte';
 import { plural } from '../../kit/ui/format.ts';
 import Panel from '../../kit/ui/Panel.svelte';
@@ -15,11 +40,6 @@ import Controls from './Controls.svelte';
 import LogTails from './LogTails.svelte';
 import { RaftPlayer } from './player.svelte.ts';
 import Stage from './Stage.svelte';
-import { clusterOfSize, clusters, OFFERED_SIZES, SIZES } from './scenario.ts';
-import { SWARM_TITLES, swarmId } from './swarm-names.ts';
-
-const LINKED_IDS = [...clusters.map(({ id }) => id), ...[...SWARM_TITLES.keys()].map(swarmId)];
-const first = clusterOfSize(5);
 
 let root: HTMLElement;
 let player = $state.raw(new RaftPlayer(first));
@@ -27,6 +47,7 @@ let chosenId = $state(first.id);
 let seed = $state(first.seed);
 let key = $state('crab');
 let value = $state('red');
+let stopSaving: (() => void) | undefined;
 
 const write = $derived({ key: printable(key), value: printable(value) });
 const isSwarm = $derived(!clusters.some(({ id }) => id === player.scenario.id));
@@ -52,21 +73,29 @@ function startOver(): void {
   reveal(root);
 }
 
-async function show(id: string): Promise<void> {
-  const found = clusters.find((one) => one.id === id) ?? (await import('./swarm.ts')).swarmOf(id);
-  if (!found) return;
-  player = new RaftPlayer({ ...found, seed });
-  chosenId = id;
+function show({ scenario, keepRun }: typeof opened): void {
+  ({ id: chosenId, seed } = scenario);
+  stopSaving?.();
+  if (scenario !== player.scenario) player = new RaftPlayer(scenario);
+  stopSaving = keepRun(player);
+  const lastPut = player.run.history.actions.findLast((action) => action.do === 'put');
+  ({ key, value } = carriedWrite(location.hash) ?? lastPut ?? { key, value });
+  try {
+    if (!isEmbedded()) sessionStorage.setItem(CHOICE_KEY, `${chosenId}:${seed}`);
+  } catch {
+    // Storage is blocked or full. The lab works without it.
+  }
 }
 
 /** Takes the write or the scenario that the URL names. The figure then opens a share link. */
 function openLink(): void {
   ({ key, value } = carriedWrite(location.hash) ?? { key, value });
-  const id = figureOfLink(location.hash) ?? '';
-  if (LINKED_IDS.includes(id) && id !== player.scenario.id) void show(id);
+  const id = linkedId();
+  if (id && id !== player.scenario.id) void load(id, player.scenario.seed).then(show);
 }
 
-onMount(openLink);
+onMount(() => show(opened));
+setContext('lab-actions', () => player.run.history.actions); // for Card.svelte
 </script>
 
 <svelte:window onhashchange={openLink} />
@@ -106,9 +135,11 @@ onMount(openLink);
     <Actions {player} buttons={presets} isSecondary />
     <form
       class="ui-row"
-      onsubmit={(event) => {
+      onsubmit={async (event) => {
         event.preventDefault();
-        void show(chosenId).then(() => reveal(root));
+        clearLink();
+        show(await load(chosenId, seed));
+        reveal(root);
       }}
     >
       <select class="control" aria-label="Cluster" bind:value={chosenId}>

@@ -132,6 +132,33 @@ test('transfers continue and no money is lost while tabs close and reopen', asyn
   expect(kept).toEqual([]);
 });
 
+test('a server returns after a section link and a reload, and reads the existing accounts', {
+  tag: '@phone',
+}, async ({ context }) => {
+  const page = await firstTab(context);
+  const other = await anotherTab(page);
+  await press(other, 'Start transfers');
+  await movesOn(other);
+  await press(other, 'Stop transfers');
+  await expect(figureOf(page).getByRole('button', { name: 'Start transfers' })).toBeEnabled(SOON);
+  const made = await transfers(other);
+  await other.close();
+
+  await page.locator('main a[href="#data-files"]').first().dispatchEvent('click');
+  const heading = page.getByRole('heading', { name: 'Data files' });
+  await expect(heading).toBeInViewport();
+  await page.reload();
+  await expect(figureOf(page)).toHaveAttribute('data-phase', 'serves', SOON);
+  await expect(heading).toBeInViewport();
+
+  await page.goto('lab/');
+  await page.goBack();
+  await expect(figureOf(page)).toHaveAttribute('data-phase', 'serves', SOON);
+  await anotherTab(page);
+  await expect(figureOf(page).locator('.sum')).toHaveText(ALL_MONEY, SOON);
+  expect(await transfers(page)).toBeGreaterThanOrEqual(made);
+});
+
 test('a single tab explains what is missing, fits a phone, and passes axe', {
   tag: '@phone',
 }, async ({ context }) => {

@@ -2,8 +2,9 @@
 // An entry, which looks the same in every place: its key above its value, in the key's color. A
 // tombstone is dark and rounded. Without room for a label, the entry is a stripe.
 // `--card-width`, `--card-height` and `--card-text` set its size.
+import { getContext } from 'svelte';
 import type { HTMLAttributes } from 'svelte/elements';
-import { entryText, visible } from '../../worlds/lsm/words.ts';
+import { entryText, forksOf, visible } from '../../worlds/lsm/words.ts';
 import { hueOf, lengthOf } from './layout.ts';
 
 interface Props extends HTMLAttributes<HTMLSpanElement> {
@@ -27,8 +28,16 @@ interface Props extends HTMLAttributes<HTMLSpanElement> {
 let { entry, kind, part, isStripe, isRow, isHidden, ...attributes }: Props = $props();
 
 const { key, value } = $derived(entry);
-/** A long key is truncated before its last characters, which often distinguish it. */
-const [start, end] = $derived(/^(.{6,})(.{4})$/u.exec(visible(key))?.slice(1) ?? [visible(key)]);
+const actionsOfLab = getContext<(() => readonly { key?: string }[]) | undefined>('lab-actions');
+/** A long key keeps its end, or, if another key has that end, the word that distinguishes them. */
+const [start, kept, end] = $derived.by(() => {
+  const [, head = visible(key), tail] = /^(.{6,})(.{4})$/u.exec(visible(key)) ?? [];
+  const alike = actionsOfLab?.().flatMap(({ key }) => (tail && key?.endsWith(tail) ? key : []));
+  const [words, forks] = forksOf(visible(key), alike?.map(visible) ?? []);
+  const fork = Math.max(...forks);
+  if (fork < 0) return [head, tail];
+  return [words.slice(0, fork).join(''), words[fork], words.slice(fork + 1).join('')];
+});
 </script>
 
 <span
@@ -48,7 +57,7 @@ const [start, end] = $derived(/^(.{6,})(.{4})$/u.exec(visible(key))?.slice(1) ??
   style:--hue={hueOf(key)}
 >
   {#if !isStripe}
-    <b dir="auto"><span>{start}</span>{end}</b>
+    <b dir="auto"><span>{start}</span>{kept}{#if end}<span>{end}</span>{/if}</b>
     {#if value !== undefined}
       <span dir="auto">{value === null ? 'deleted' : visible(value)}</span>
     {/if}

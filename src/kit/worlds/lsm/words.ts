@@ -19,6 +19,23 @@ export function short(text: string, lengthMax = SHORT_LENGTH_MAX): string {
   return visible(ends.replace(/\p{Surrogate}/gu, ''));
 }
 
+/** Splits a key into short words, and finds the first one in which each of `others` differs. */
+export function forksOf(key: string, others: readonly string[]): [string[], number[]] {
+  const wordsOf = (text: string) => [...(text.match(/\p{L}{1,6}|\p{N}{1,6}|./gsu) ?? []), ''];
+  const words = wordsOf(key);
+  return [words, others.map(wordsOf).map((other) => other.findIndex((one, i) => one !== words[i]))];
+}
+
+/** Like `short`, but keys that would look the same keep only the words that distinguish them. */
+export function shortKey(key: string, keys: readonly string[], lengthMax?: number): string {
+  const groups = Map.groupBy(new Set([key, ...keys]), (one) => short(one, lengthMax));
+  const alike = [...groups.values()].filter(({ length }) => length > 1).flat();
+  if (!alike.includes(key)) return short(key, lengthMax);
+  const [words, forks] = forksOf(key, alike);
+  const kept = words.map((one, index) => (forks.includes(index) ? one : one && '…'));
+  return visible(kept.join('').replace(/…+/g, '…'));
+}
+
 export function word(text: string, lengthMax?: number): CaptionPart {
   return code(short(text, lengthMax));
 }
