@@ -49,6 +49,7 @@ let key = $state('crab');
 let value = $state('red');
 let stopSaving: (() => void) | undefined;
 
+const printable = (text: string): string => text.replace(/\p{C}/gu, '');
 const write = $derived({ key: printable(key), value: printable(value) });
 const isSwarm = $derived(!clusters.some(({ id }) => id === player.scenario.id));
 const presets = $derived([
@@ -62,10 +63,6 @@ const presets = $derived([
   })),
   { label: 'Start over', action: startOver },
 ]);
-
-function printable(text: string): string {
-  return text.replace(/\p{C}/gu, '');
-}
 
 function startOver(): void {
   clearLink();

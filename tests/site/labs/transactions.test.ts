@@ -5,6 +5,7 @@ import { ISOLATIONS } from '../../../src/kit/engine.ts';
 import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { Narration } from '../../../src/kit/play/narration.ts';
+import { shortKey } from '../../../src/kit/worlds/lsm/words.ts';
 import { layoutOf } from '../../../src/labs/transactions/layout.ts';
 import { PRESETS } from '../../../src/labs/transactions/presets.ts';
 import { atLevel, startOf, transactionLab } from '../../../src/labs/transactions/scenario.ts';
@@ -35,6 +36,24 @@ test.for(PRESETS)('$name breaks its rule exactly where no serial order exists', 
     expect(anomalyOf(state)?.isLost).toBe(isBroken ? preset.name === 'Lost update' : undefined);
     if (isolation === preset.isolation) checkRewind(transactionLab, result.history);
   }
+});
+
+test.for([
+  [['account:', 'balance:'], ['alice', 'alina', 'bobby'], ['@example.com']],
+  [['tenant/0001/'], ['1', '2', '12'], ['/orders/'], ['1', '2', '12'], ['/shipping-address']],
+  [['a'.repeat(18)], ['', 'a', 'a'.repeat(6), '🦀', '🦞'], ['a'.repeat(18)]],
+])('different keys have different short forms: %j', (parts) => {
+  const keys = parts.reduce((all, ends) => all.flatMap((start) => ends.map((end) => start + end)));
+  expect(new Set(keys.map((key) => shortKey(key, keys))).size).toBe(keys.length);
+});
+
+test('a short form keeps the ends of a key, unless another key has the same ends', () => {
+  const keys = ['account:alice@example.com', 'account:bobby@example.com', 'the-only-long-key-here'];
+  expect(keys.map((key) => shortKey(key, keys))).toEqual([
+    '…alice…',
+    '…bobby…',
+    'the-only…ey-here',
+  ]);
 });
 
 test('the suggested presses lead through a conflict, its retry and a lost update', () => {

@@ -37,6 +37,24 @@ function expectLinkToReplay(player: RaftPlayer): void {
   expect(opened.ok && run(five, opened.shared.history).hash).toBe(player.hash);
 }
 
+test('a link sets the reader’s run aside, unless it is a link to that run', async () => {
+  const [player, sender] = [new RaftPlayer(five), new RaftPlayer(five)];
+  player.keepsBranches = true;
+  const { do: verb, ...fields } = request(1, 'okapi', 'red');
+  player.act({ ...fields, do: verb } as ClusterAction); // a link reorders the fields
+  const own = player.hash;
+  await player.open(player.share(five.id));
+  expect(player.branches.list).toHaveLength(1);
+
+  for (const node of [2, 3]) {
+    sender.act(crash(node));
+    await player.open(sender.share(five.id));
+    expect([player.hash, player.hasRunAside]).toEqual([sender.hash, true]);
+  }
+  player.leaveCue();
+  expect([player.hash, player.hasRunAside]).toEqual([own, false]);
+});
+
 test('Play runs for five minutes at one rate, and computes each event once', {
   tags: 'extended',
 }, () => {
