@@ -23,12 +23,11 @@ export async function loadRun(scenario: AnyScenario): Promise<(player: AnyPlayer
   return (player) => {
     player.keepsBranches = true;
     if (saved) player.restore(saved);
-    return $effect.root(() => saveChanges(player));
+    return $effect.root(() => saveChanges(scenario, player));
   };
 }
 
-function saveChanges(player: AnyPlayer): () => void {
-  const { scenario } = player;
+function saveChanges(scenario: AnyScenario, player: AnyPlayer): () => void {
   let { place } = player;
   // A reload during a press shows its result, so that the next press continues the run.
   $effect(() => {

@@ -8,14 +8,13 @@ import { type Access, entryOf, isOpen, keysOf, type LabState, latestOf } from '.
 let { lab, client, onclick }: { lab: LabState; client: Client; onclick: () => void } = $props();
 
 const tx = $derived(latestOf(lab, client));
-const keys = $derived(keysOf(lab));
 const status = $derived(tx && isOpen(tx) && entryOf(lab, tx) ? 'waiting' : (tx?.status ?? 'idle'));
 
 function resultText({ operation, found }: Access): string {
   if (!found[0]) return 'none';
   return operation.do === 'get'
     ? short(found[0][1])
-    : found.map(([key, value]) => `${shortKey(key, keys)} = ${short(value)}`).join(', ');
+    : found.map(([key, value]) => `${shortKey(key, keysOf(lab))} = ${short(value)}`).join(', ');
 }
 
 function showNewest(list: HTMLElement): void {
@@ -43,7 +42,7 @@ function showNewest(list: HTMLElement): void {
     {#each tx?.accesses ?? [] as access (access.number)}
       {const { number, operation } = $derived(access)}
       {const text = $derived(
-        operationText(operation, keys) + (isRead(operation) ? ` → ${resultText(access)}` : ''),
+        operationText(operation, keysOf(lab)) + (isRead(operation) ? ` → ${resultText(access)}` : ''),
       )}
       <li
         class={['ui-break', { 'entry-card': !isRead(operation) }]}

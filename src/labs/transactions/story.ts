@@ -77,8 +77,6 @@ export const events: Descriptions<LabEvent, LabState> = {
     'The crashed coordinator restarts, so that a majority survives the next crash.',
 };
 
-const keyWord = (state: LabState, key: string) => code(shortKey(key, keysOf(state)));
-
 function readText(state: LabState, tx: Transaction, access: Access): CaptionSource {
   const { operation, found, servers, readVersion = 0 } = access;
   const target = code(targetText(operation, keysOf(state)));
@@ -103,7 +101,7 @@ function readText(state: LabState, tx: Transaction, access: Access): CaptionSour
 
 function writeText(state: LabState, tx: Transaction, { operation }: Access): CaptionSource {
   const { key } = operation;
-  const waits = sentence`${tx.client}’s ${operation.do} ${operation.do === 'add' ? 'to' : 'of'} ${keyWord(state, key)} waits in the client.`;
+  const waits = sentence`${tx.client}’s ${operation.do} ${operation.do === 'add' ? 'to' : 'of'} ${code(shortKey(key, keysOf(state)))} waits in the client.`;
   if (operation.do === 'add' && !isInteger(dataOf(state.versions).get(key) ?? '0'))
     return sentence`${waits} The stored value is text, whose bytes an add treats as an integer.`;
   if (operation.do === 'add')
@@ -124,7 +122,7 @@ function decisionText(state: LabState, tx: Transaction): CaptionSource {
     return `${commits}. The transaction read nothing from the servers, so it has no band and cannot conflict.`;
   const conflict = changesSince(state, tx).findLast(({ key }) => key === conflictKey);
   if (conflict && state.isolation === 'snapshot')
-    return sentence`${client} aborts. Both transactions write ${keyWord(state, conflict.key)}, and ${writerOf(state, conflict) ?? ''} committed first, after ${client}’s snapshot was taken.`;
+    return sentence`${client} aborts. Both transactions write ${code(shortKey(conflict.key, keysOf(state)))}, and ${writerOf(state, conflict) ?? ''} committed first, after ${client}’s snapshot was taken.`;
   if (conflict) {
     const isNew = !dataOf(state.versions.filter((one) => one.version <= readVersion)).has(
       conflict.key,
@@ -134,14 +132,14 @@ function decisionText(state: LabState, tx: Transaction): CaptionSource {
     const precaution = couldGoFirst(state, tx)
       ? ` It is a precaution: ${client} could be ordered first.`
       : '';
-    return sentence`${client} aborts, because ${writer?.name ?? ''} has ${verb} ${keyWord(state, conflict.key)} since ${client} read at version ${readVersion}.${precaution}`;
+    return sentence`${client} aborts, because ${writer?.name ?? ''} has ${verb} ${code(shortKey(conflict.key, keysOf(state)))} since ${client} read at version ${readVersion}.${precaution}`;
   }
   const stale = staleReadsOf(state, tx).filter(({ isRepeated }) => !isRepeated);
   const { missed, isLost } = stale.find((read) => read.isLost) ?? stale[0] ?? {};
   if (missed && isLost)
-    return sentence`${commits}, and overwrites ${keyWord(state, missed.key)}, which changed after ${client}’s read. ${writerOf(state, missed) ?? ''}’s write is a lost update.`;
+    return sentence`${commits}, and overwrites ${code(shortKey(missed.key, keysOf(state)))}, which changed after ${client}’s read. ${writerOf(state, missed) ?? ''}’s write is a lost update.`;
   if (missed)
-    return sentence`${commits}, although ${keyWord(state, missed.key)} changed after ${client}’s read. ${VALIDATES[state.isolation]}.`;
+    return sentence`${commits}, although ${code(shortKey(missed.key, keysOf(state)))} changed after ${client}’s read. ${VALIDATES[state.isolation]}.`;
   if (tx.validated.length === 0)
     return `${commits}. ${VALIDATES[state.isolation]}, so there is no band to check.`;
   const bands = tx.validated.length > 1 ? 'bands' : 'band';

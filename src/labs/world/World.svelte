@@ -5,11 +5,10 @@ import { clusterOfSize, clusters, OFFERED_SIZES, SIZES } from './scenario.ts';
 import { SWARM_TITLES, swarmId } from './swarm-names.ts';
 
 const LINKED_IDS = [...clusters.map(({ id }) => id), ...[...SWARM_TITLES.keys()].map(swarmId)];
+const linkedId = () => LINKED_IDS.find((id) => id === figureOfLink(globalThis.location?.hash));
 /** Names the ID and the seed of the cluster that this browser tab showed last. */
 const CHOICE_KEY = 'ferrisdb:raft-lab:1';
 const first = { ...clusterOfSize(5), savedAs: 'world-5:7:1' };
-
-const linkedId = () => LINKED_IDS.find((id) => id === figureOfLink(globalThis.location?.hash));
 
 /** Each cluster and seed has its own saved run, which outlasts a new `BEHAVIOR_VERSION`. */
 async function load(id: string, seed: number) {
@@ -136,6 +135,7 @@ setContext('lab-actions', () => player.run.history.actions); // for Card.svelte
         event.preventDefault();
         clearLink();
         show(await load(chosenId, seed));
+        if (player.run.history.seed !== seed) player.show(player.openedAt); // a link's own seed
         reveal(root);
       }}
     >

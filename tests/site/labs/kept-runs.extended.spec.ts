@@ -163,6 +163,15 @@ test('each cluster and seed has its own run, and so has each browser tab', async
   expect(trouble).toEqual([]);
 });
 
+test('Show uses the seed in its field, even after a link with another seed', async ({ page }) => {
+  const history = { ...scriptOf(five), seed: 21 };
+  await page.goto(RAFT + encodeLink(five.id, { history, cursor: EVENTS_MAX }));
+  const lab = await startFigure(page, five.id);
+  expect((await moment(lab)).hash).toBe(run(five, history).hash);
+  await button(page, 'Show').click();
+  await expect.poll(async () => (await moment(lab)).hash).toBe(run(five, scriptOf(five)).hash);
+});
+
 test('a run near the limit of events returns from storage in its frozen format', async ({
   page,
 }) => {
@@ -194,4 +203,7 @@ for (const [path, { id }] of LABS)
         all.flatMap((one) => [...one.childNodes].map((node) => node.nodeValue)),
       );
     for (const name of ['alice', 'bobby']) expect(kept.join()).toContain(name);
+    await expect(
+      lab.locator('.figure-stage, .figure-caption').getByText('…bobby…'),
+    ).not.toHaveCount(0);
   });

@@ -4,7 +4,8 @@ import { Fold, type Recorded } from '../../engine.ts';
 import type { PlayerOf } from '../../play/player.svelte.ts';
 import { findKey } from '../../worlds/lsm/find-key.ts';
 import type { LsmScenario } from '../../worlds/lsm/scenario.ts';
-import { short } from '../../worlds/lsm/words.ts';
+import { newestSequences } from '../../worlds/lsm/state.ts';
+import { shortKey } from '../../worlds/lsm/words.ts';
 import { type FileState, NO_FILES, projectFiles } from '../../worlds/projections/files.ts';
 import { type Selection, selectFile, titleOf } from './selection.ts';
 
@@ -38,7 +39,7 @@ const isSynced = (file: FileState) =>
   {:else}
     <span>
       {own.length > 0 ? 'Files that contain' : 'No file contains the key'}
-      <b dir="auto" translate="no">{short(key)}</b>{own.length > 0 ? ':' : '.'}
+      <b dir="auto" translate="no">{shortKey(key, newestSequences(player.state).keys())}</b>{own.length > 0 ? ':' : '.'}
     </span>
     {@render buttons(own)}
     {#if others.length > 0}<span>Same bytes in other data:</span>{/if}

@@ -6,7 +6,7 @@ import { tablesText } from '../../events/store.ts';
 import type { Caption, CaptionSource } from '../../play/caption.ts';
 import { DURABLE, LOST, VOLATILE } from '../../play/concepts.ts';
 import { EVENTS_MAX } from '../../play/history.ts';
-import { sentence } from '../../play/sentence.ts';
+import { code, sentence } from '../../play/sentence.ts';
 import { STEPS_MAX, type StepDraft, type StepDrafts } from '../../play/steps.ts';
 import { capitalize, grouped, plural } from '../../ui/format.ts';
 import { paced } from '../store/paced.ts';
@@ -29,12 +29,13 @@ import {
   type LsmState,
   liveTables,
   nameOf,
+  newestSequences,
   partOf,
   readPlaces,
   type Verdict,
   writeAmplification,
 } from './state.ts';
-import { entriesText, looksUnsorted, word, writesText } from './words.ts';
+import { entriesText, looksUnsorted, shortKey, word, writesText } from './words.ts';
 import { MANY_WRITES, SCAN_KEYS_MAX } from './world.ts';
 
 const AT_LIMIT = `This run has reached its limit of ${grouped(EVENTS_MAX)} events. You can still examine it and rewind it, or start over.`;
@@ -50,6 +51,8 @@ export function narrateLsm(passage: LsmPassage): StepDrafts {
   const last = passage.stepAt(passage.entries.at(-1));
   return [last && { ...last, code: 'interrupted', motionMs: 0 }];
 }
+
+const keyWord = (now: LsmState, key: string) => code(shortKey(key, newestSequences(now).keys()));
 
 function stepsOf(passage: LsmPassage): StepDrafts {
   const { action, before } = passage;
@@ -115,7 +118,7 @@ function withErasure(passage: LsmPassage, steps: StepDrafts): StepDrafts {
   const { before, after } = passage;
   const remains = remainsOf(after);
   if (!passage.find('compaction.end') || !remainsOf(before) || remains === 'entries') return steps;
-  const key = word(after.deletedKey!);
+  const key = keyWord(after, after.deletedKey!);
   const deleted = remainsOf(before) === 'manifest' ? 'the old manifest' : 'the old files';
   const caption = remains
     ? sentence`No table has ${key} now, but the manifest still names it in an old key range. For a new manifest, cut the power and compact.`
@@ -149,7 +152,7 @@ function write(passage: LsmPassage): StepDrafts {
   const synced = passage.find('file.durable', ({ index }) => index > appended.index);
   const inserted = passage.find('memtable.insert');
   const acknowledged = passage.find('store.write.acknowledge');
-  const subject = sentence`${entry.value === null ? 'a tombstone for ' : ''}${word(entry.key)}`;
+  const subject = sentence`${entry.value === null ? 'a tombstone for ' : ''}${keyWord(passage.after, entry.key)}`;
   const append: StepDraft = {
     name: 'Append',
     phrase: sentence`The log receives ${subject}`,
@@ -176,7 +179,7 @@ function write(passage: LsmPassage): StepDrafts {
   if (!acknowledged) return [freeze, append, sync, insert];
   if (!isSyncing) {
     // One quick step, so that a reader's power cut comes after the acknowledgment.
-    const caption = sentence`The store appends, inserts and acknowledges ${word(entry.key)} without a sync. The record is ${VOLATILE}: a power cut would lose it.`;
+    const caption = sentence`The store appends, inserts and acknowledges ${keyWord(passage.after, entry.key)} without a sync. The record is ${VOLATILE}: a power cut would lose it.`;
     const phrase = 'The write goes only to memory';
     const all = { phrase, at: acknowledged, legs: [acknowledged], code: acknowledged };
     return [freeze, { ...append, ...all, caption, focus: [record, 'client'] }, ...background];
@@ -219,7 +222,7 @@ function acknowledgment(state: LsmState): StepDraft {
   if (!old)
     return {
       caption: sentence`${start}, because its record is ${DURABLE} in the log. Select an entry to see its versions and bytes.`,
-      recap: sentence`${start} of ${word(key)}, which is now ${DURABLE} in the log, and in the memtable.`,
+      recap: sentence`${start} of ${keyWord(state, key)}, which is now ${DURABLE} in the log, and in the memtable.`,
       focus: 'client',
     };
   const reason = old.place.kind === 'table' ? ', because a table never changes' : '';
@@ -271,7 +274,7 @@ function get(passage: LsmPassage, key: string): StepDrafts {
   return [
     {
       name: 'Memtable',
-      caption: sentence`A get looks from newest to oldest, and stops at the first entry for its key. The memtable has ${first.event.ends ? found : 'none'} for ${word(key)}.`,
+      caption: sentence`A get looks from newest to oldest, and stops at the first entry for its key. The memtable has ${first.event.ends ? found : 'none'} for ${keyWord(passage.after, key)}.`,
       from: first,
       at: first,
       code: 'newestFirst',
@@ -283,7 +286,7 @@ function get(passage: LsmPassage, key: string): StepDrafts {
       phrase: 'The value returns to the client',
       caption:
         value === null
-          ? sentence`The get reports that ${word(key)} does not exist. ${cost}`
+          ? sentence`The get reports that ${keyWord(passage.after, key)} does not exist. ${cost}`
           : sentence`The get returns ${word(value, 60)}. ${cost}`,
       legs: value === null ? [] : [read],
       code: 'store.get',

@@ -27,7 +27,7 @@ export function forksOf(key: string, others: readonly string[]): [string[], numb
 }
 
 /** Like `short`, but keys that would look the same keep only the words that distinguish them. */
-export function shortKey(key: string, keys: readonly string[], lengthMax?: number): string {
+export function shortKey(key: string, keys: Iterable<string>, lengthMax?: number): string {
   const groups = Map.groupBy(new Set([key, ...keys]), (one) => short(one, lengthMax));
   const alike = [...groups.values()].filter(({ length }) => length > 1).flat();
   if (!alike.includes(key)) return short(key, lengthMax);

@@ -4,9 +4,9 @@
 import type { Recorded, WorldEvent } from '../../engine.ts';
 import type { WorldEventOf } from '../../events/description.ts';
 import { type Caption, type CaptionSource, captionOf } from '../../play/caption.ts';
-import { sentence } from '../../play/sentence.ts';
+import { code, sentence } from '../../play/sentence.ts';
 import type { StepDraft } from '../../play/steps.ts';
-import { word } from '../lsm/words.ts';
+import { shortKey, word } from '../lsm/words.ts';
 import { letterOf, lettersText } from '../nodes.ts';
 import { type ClusterState, nodeOf } from '../projections/cluster.ts';
 import type { OperationView, Request } from '../projections/cluster-clients.ts';
@@ -86,7 +86,7 @@ function causeOf(passage: ClusterPassage): { step: StepDraft; end: number } | un
   const arrival = passage.find('net.deliver', ({ event }) => event.message === sent.message);
   const end = (arrival ?? at).index + 1;
   const appended = passage.find('raft.append', ({ index }) => index === end);
-  const caption = sentence`The client sends ${requestText(at.event)} to ${letterOf(sent.to)}.`;
+  const caption = sentence`The client sends ${requestText(passage.after, at.event)} to ${letterOf(sent.to)}.`;
   const phrase = `The client sends its ${at.event.call} to ${letterOf(sent.to)}`;
   const step = {
     name: 'Send',
@@ -99,8 +99,9 @@ function causeOf(passage: ClusterPassage): { step: StepDraft; end: number } | un
   return { step, end };
 }
 
-function requestText({ call, key, value }: Request): Caption {
-  const name = word(key, WORD_LENGTH_MAX);
+function requestText({ operations }: ClusterState, { call, key, value }: Request): Caption {
+  const keys = operations.map((operation) => operation.key);
+  const name = code(shortKey(key, keys, WORD_LENGTH_MAX));
   return call === 'put'
     ? sentence`${name} = ${word(value ?? '', WORD_LENGTH_MAX)}`
     : sentence`a ${call} of ${name}`;
@@ -109,7 +110,7 @@ function requestText({ call, key, value }: Request): Caption {
 function entryText(state: ClusterState, entry: LogEntry): Caption {
   const contents = contentsOf(state, entry);
   if (typeof contents === 'string') return [entry.kind === 'noop' ? 'its no-op' : 'an entry'];
-  return requestText({ ...contents, call: contents.value === null ? 'delete' : 'put' });
+  return requestText(state, { ...contents, call: contents.value === null ? 'delete' : 'put' });
 }
 
 function logEventOf(entry: Entry, passage: ClusterPassage): KeyEvent | undefined {
@@ -240,27 +241,27 @@ function responseText(state: ClusterState, operation: OperationView): CaptionSou
   if (outcome === 'ok')
     return call === 'get'
       ? readText(state, operation)
-      : sentence`${letter} has applied ${requestText(operation)} and acknowledged it. A follower applies the write when it learns of the commit.`;
+      : sentence`${letter} has applied ${requestText(state, operation)} and acknowledged it. A follower applies the write when it learns of the commit.`;
   if (server.machine !== 'up')
     return `${letter} is ${server.machine}, so the client gets no response.`;
   if (server.role !== 'leader' || reachOf(state, server).hasQuorum)
     return 'The client is still waiting for a response.';
   return call === 'get'
     ? `${letter} doesn’t respond. Without a majority, it can’t confirm that it is still the leader, so its value may be stale.`
-    : sentence`${letter} can’t reach a majority, so it can’t commit ${requestText(operation)}. The write is neither applied nor acknowledged.`;
+    : sentence`${letter} can’t reach a majority, so it can’t commit ${requestText(state, operation)}. The write is neither applied nor acknowledged.`;
 }
 
 /** Explains a result that differs from the value that the servers have applied by now. */
-function readText({ operations }: ClusterState, get: OperationView): Caption {
+function readText(state: ClusterState, get: OperationView): Caption {
   const start = sentence`The get returns ${get.result === null ? 'no value' : word(get.result, 32)}.`;
-  const write = operations
+  const write = state.operations
     .filter(({ call, key, appliedIndex }) => call === 'put' && key === get.key && appliedIndex > 0)
     .sort((a, b) => a.appliedIndex - b.appliedIndex)
     .at(-1);
   const isEarlier = write?.outcome === 'ok' && (write.returnedAtTicks ?? 0) < get.invokedAtTicks;
   return !write || isEarlier || write.value === get.result
     ? sentence`${start} A read adds nothing to the log.`
-    : sentence`${start} It began before ${requestText(write)} was acknowledged, so the older value is also correct.`;
+    : sentence`${start} It began before ${requestText(state, write)} was acknowledged, so the older value is also correct.`;
 }
 
 /** Explains why a server that the reader has timed out has not become the leader. */
