@@ -62,7 +62,10 @@ for (const [path, scenario, linked] of LABS) {
     await page.reload();
     expect(await shown(page)).toEqual(work);
 
-    await page.locator('.sl-markdown-content > p a[href^="/"]').first().dispatchEvent('click');
+    await page
+      .locator('.sl-markdown-content > p a[href^="/"]:not(.term)')
+      .first()
+      .dispatchEvent('click');
     await page.waitForURL((url) => !url.pathname.endsWith(path));
     await page.goBack();
     expect(await shown(page)).toEqual(work);
