@@ -13,10 +13,7 @@ import { savedRun, saveRun } from './saved-run.ts';
 export const isEmbedded = (): boolean =>
   globalThis.document?.documentElement.hasAttribute('data-alone');
 
-/**
- * Replays the saved run in time slices. A lab awaits this before it hydrates, so early presses wait.
- * @returns a function that shows the run in a player and saves each change, until it is stopped
- */
+/** Replays the saved run in slices, and returns a function that shows it and saves each change. */
 export async function loadRun(scenario: AnyScenario): Promise<(player: AnyPlayer) => () => void> {
   const saved = isEmbedded() ? undefined : savedRun(scenario);
   if (saved) await prepare(scenario, currentBranch(saved.branches).history);

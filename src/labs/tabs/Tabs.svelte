@@ -17,12 +17,12 @@ let ready = $state(false);
 
 onMount(() => {
   ready = true;
-  followAddress();
+  keepServing();
   return () => tab.stop();
 });
 
-/** Only the fragment starts a server after a reload, so it returns after a link to a section. */
-function followAddress(): void {
+/** Only the fragment starts a server after a reload, so it replaces that of a section link. */
+function keepServing(): void {
   if (tab.phase !== 'out') history.replaceState(history.state, '', SERVING);
   else if (location.hash === SERVING) void tab.start();
 }
@@ -62,7 +62,7 @@ $effect(() => {
 const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
 </script>
 
-<svelte:window onhashchange={followAddress} onpageshow={followAddress} onpagehide={() => tab.stop()} />
+<svelte:window onhashchange={keepServing} onpageshow={keepServing} onpagehide={() => tab.stop()} />
 <svelte:document onvisibilitychange={() => tab.setSeen(!document.hidden)} />
 
 <Panel

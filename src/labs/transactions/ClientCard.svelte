@@ -42,7 +42,8 @@ function showNewest(list: HTMLElement): void {
     {#each tx?.accesses ?? [] as access (access.number)}
       {const { number, operation } = $derived(access)}
       {const text = $derived(
-        operationText(operation, keysOf(lab)) + (isRead(operation) ? ` → ${resultText(access)}` : ''),
+        operationText(operation, keysOf(lab)) +
+          (isRead(operation) ? ` → ${resultText(access)}` : ''),
       )}
       <li
         class={['ui-break', { 'entry-card': !isRead(operation) }]}

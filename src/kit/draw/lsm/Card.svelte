@@ -57,7 +57,7 @@ const [start, kept, end] = $derived.by(() => {
   style:--hue={hueOf(key)}
 >
   {#if !isStripe}
-    <b dir="auto"><span>{start}</span>{kept}{#if end}<span>{end}</span>{/if}</b>
+    <b dir="auto"><span>{start}</span>{kept}<span>{end}</span></b>
     {#if value !== undefined}
       <span dir="auto">{value === null ? 'deleted' : visible(value)}</span>
     {/if}

@@ -20,6 +20,7 @@ const fold = $derived(new Fold(NO_FILES, projectFiles, player.entries as readonl
 const files = $derived(fold.at(player.cursor).files.filter(({ named }) => named !== 'deleted'));
 const own = $derived(files.filter((file) => findKey(file, key)?.kind === 'key'));
 const others = $derived(files.filter((file) => findKey(file, key)?.kind === 'other'));
+const name = $derived(shortKey(key, newestSequences(player.state).keys()));
 const isSynced = (file: FileState) =>
   file.named === 'durable' && findKey(file, key)!.offset < file.durableBytes;
 </script>
@@ -39,7 +40,7 @@ const isSynced = (file: FileState) =>
   {:else}
     <span>
       {own.length > 0 ? 'Files that contain' : 'No file contains the key'}
-      <b dir="auto" translate="no">{shortKey(key, newestSequences(player.state).keys())}</b>{own.length > 0 ? ':' : '.'}
+      <b dir="auto" translate="no">{name}</b>{own.length > 0 ? ':' : '.'}
     </span>
     {@render buttons(own)}
     {#if others.length > 0}<span>Same bytes in other data:</span>{/if}
