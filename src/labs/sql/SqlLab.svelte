@@ -9,8 +9,8 @@ import { statusOf } from './advice.ts';
 import { counted } from './counted.ts';
 import { Draft } from './draft.svelte.ts';
 import type { LabEvent } from './events.ts';
+import { contains } from './replay.ts';
 import { isExample, OPENING_QUERY, SLOW_QUERY } from './sample.ts';
-import { SavedWork } from './saved-work.svelte.ts';
 import { Session } from './session.svelte.ts';
 import { endedTransactionReads } from './state.ts';
 import { tokensOf } from './tokens.ts';
@@ -37,13 +37,13 @@ interface Props {
 let { opening }: Props = $props();
 
 // svelte-ignore state_referenced_locally (the opening never changes)
-const session = new Session(opening, showLinked);
-const { player } = session;
+const session = new Session(opening, showReplayed);
+const { player, saved } = session;
 let guideName = $state(SLOW_QUERY.name);
 const draft = new Draft();
-const saved = new SavedWork();
 let isSaving = $state(false);
-let isRestoring = false;
+/** Whether the editor's text is from before a reload, in which case a replay leaves it alone. */
+let isResumed = false;
 let root: HTMLElement;
 
 const lab = $derived(player.state);
@@ -65,25 +65,17 @@ onMount(() => {
   if (document.documentElement.hasAttribute('data-alone')) return;
   const text = saved.load();
   if (text !== undefined && draft.text === OPENING_QUERY) draft.text = text;
+  isResumed = saved.earlier.length > 0;
   isSaving = true;
 });
 onDestroy(() => session.close());
 
 $effect(() => {
-  if (isSaving) saved.save({ text: draft.text, actions });
+  if (isSaving) saved.save({ text: draft.text, actions: session.work });
 });
 
-/** Runs the earlier statements, and then those since the reload. The editor keeps its text. */
-async function runEarlier(): Promise<void> {
-  isRestoring = true;
-  await session.restore([...earlier, ...actions]);
-  isRestoring = false;
-  if (earlier.length === 0) endOffer();
-}
-
-function endOffer(): void {
-  saved.discard();
-  // The pressed button is about to disappear.
+/** Moves the focus from a pressed button that is about to disappear. */
+function keepFocus(): void {
   root.querySelector('figure')?.focus({ preventScroll: true });
 }
 
@@ -102,8 +94,7 @@ function showRows(preview: string): void {
 }
 
 function openSample(): void {
-  // The pressed button is about to disappear.
-  root.querySelector('figure')?.focus({ preventScroll: true });
+  keepFocus();
   void showLoaded(session.act({ do: 'sample' }));
 }
 
@@ -111,6 +102,7 @@ function openSample(): void {
 async function showLoaded(loading: Promise<void>): Promise<void> {
   const { text } = draft;
   const { run } = player;
+  const { report } = session;
   const tablesBefore = tablesIn(text);
   const supplied = [
     ...lab.schema.map(({ preview }) => preview),
@@ -119,6 +111,7 @@ async function showLoaded(loading: Promise<void>): Promise<void> {
   const isSupplied = text === '' || isExample(text) || supplied.includes(text);
   await loading;
   if (player.run === run || lab.notice || draft.text !== text) return;
+  if (isResumed && !isSupplied && (session.report !== report || earlier.length > 0)) return;
   const remaining = tablesIn(text);
   if (latest) draft.show(latest);
   else if (isSupplied || tablesBefore.some((name) => !remaining.includes(name)))
@@ -131,19 +124,26 @@ function tablesIn(text: string): string[] {
   return lab.schema.map(({ name }) => name.toLowerCase()).filter((name) => words.includes(name));
 }
 
-/** Shows the statement of a share link, and the servers if one of them crashes in its run. */
-function showLinked(): void {
-  if (latest) draft.show(isRestoring ? { ...latest, text: draft.text } : latest);
+/** Shows the statement of a share link, and the servers if one of them crashes in a replay. */
+function showReplayed(): void {
+  const isOwn = session.report ? isResumed : contains(saved.earlier, actions);
+  if (latest) draft.show(isOwn ? { ...latest, text: draft.text } : latest);
   if (player.entries.some(({ event }) => event.type === 'lab.crash'))
     root.querySelector<HTMLElement>('[role="tab"]:last-child')?.click();
 }
 </script>
 
+{#snippet earlierWork()}
+  {#if earlier.length > 0 || (session.report && contains(actions, session.report.actions))}
+    <EarlierWork {earlier} {session} ongone={keepFocus} />
+  {/if}
+{/snippet}
+
 {#snippet fileBar()}
   <FileBar
     {lab}
     progress={isFileTask ? session.progress : undefined}
-    problem={(isFileTask && problem) || (lab.missing?.message ?? '')}
+    problem={isFileTask ? problem : ''}
     onfiles={(files) => showLoaded(session.openFile(files))}
     onimport={(action) => showLoaded(session.act(action))}
   />
@@ -188,9 +188,7 @@ function showLinked(): void {
 
 {#snippet query()}
   <div class="ui-stack">
-    {#if earlier.length > 0}
-      <EarlierWork actions={earlier} {isBusy} onrun={runEarlier} ondiscard={endOffer} />
-    {/if}
+    {@render earlierWork()}
     <div class="sources">
       <Examples
         {lab}
@@ -219,6 +217,7 @@ function showLinked(): void {
 
 {#snippet servers()}
   <div class="ui-stack">
+    {@render earlierWork()}
     {@render fileBar()}
     {#if lab.file}
       <Placement
@@ -373,12 +372,13 @@ function showLinked(): void {
     gap: var(--space-2) var(--space-6);
   }
 
-  .sources > :global(:last-child) {
-    flex: 1 1 19rem;
+  .row {
+    grid-template-columns: 20rem minmax(0, 1fr) minmax(0, 1fr);
+    column-gap: var(--space-4);
   }
 
-  .row {
-    grid-template-columns: minmax(22rem, 1.25fr) minmax(0, 1fr) minmax(0, 1fr);
+  .row:has(> :global([data-panel='Result'])) {
+    grid-template-columns: 20rem minmax(17rem, max-content) minmax(11rem, 1fr);
   }
 
   .upper {

@@ -63,6 +63,8 @@ export interface ImportAction extends CsvSettings {
   readonly replaces?: boolean;
 }
 
+export type FileAction = OpenAction | ImportAction;
+
 /** An action that replaces the database, so that no earlier action affects a later one. */
 export type StartAction = OpenAction | { readonly do: 'sample' };
 
@@ -79,6 +81,13 @@ export function runAction(text: string, who: Connection = 'A', crashes = false):
 
 export function startsDatabase(action: LabAction): action is StartAction {
   return action.do === 'open' || action.do === 'sample';
+}
+
+export const filesIn = (all: readonly LabAction[]): FileAction[] =>
+  all.filter((one) => 'checksum' in one);
+
+export function nameOf(file: FileAction): string {
+  return file.do === 'open' ? `the file ${file.name}` : `the CSV file of the table ${file.table}`;
 }
 
 function textUpTo(length: number): Guard<string> {

@@ -3,12 +3,7 @@
 
 import { binaryProblem } from '../../../engine/sql/transfer/csv/binary.ts';
 import { crc32, FerrisError, fileText, previewText, utf8 } from '../../kit/engine.ts';
-import {
-  FILE_NAME_LENGTH_MAX,
-  type ImportAction,
-  type OpenAction,
-  tableNameOf,
-} from './actions.ts';
+import { FILE_NAME_LENGTH_MAX, type FileAction, tableNameOf } from './actions.ts';
 import { CLUSTER_BYTES_MAX, CSV_BYTES_MAX, STORE_BYTES_MAX } from './limits.ts';
 
 /** A database file or dump, and its write-ahead log. */
@@ -21,7 +16,7 @@ export interface DatabaseBlobs {
 export type FileContents = Uint8Array | DatabaseBlobs;
 
 export interface ChosenFile {
-  readonly action: ImportAction | OpenAction;
+  readonly action: FileAction;
   readonly contents: FileContents;
 }
 

@@ -2,6 +2,7 @@
 // only offers to run the statements again, because they can take minutes or need a file.
 
 import { LAB_ACTIONS, type LabAction } from './actions.ts';
+import { contains } from './replay.ts';
 
 interface Work {
   readonly text: string;
@@ -11,13 +12,14 @@ interface Work {
 const KEY = 'ferrisdb:sql-lab:1';
 
 export class SavedWork {
-  #earlier: readonly LabAction[] = $state.raw([]);
+  /** The actions from before the reload, until the reader repeats or discards them. */
+  earlier: readonly LabAction[] = $state.raw([]);
 
   /** Reads the saved work, and returns the editor's text. */
   load(): string | undefined {
     try {
       const { text, actions }: Work = JSON.parse(sessionStorage.getItem(KEY) ?? '');
-      if (actions.every((action) => LAB_ACTIONS.parse(action))) this.#earlier = actions;
+      if (actions.every((action) => LAB_ACTIONS.parse(action))) this.earlier = actions;
       return typeof text === 'string' ? text : undefined;
     } catch {
       return undefined;
@@ -26,19 +28,11 @@ export class SavedWork {
 
   /** Returns the actions from before the reload, unless the current run already has them. */
   missingFrom(current: readonly LabAction[]): readonly LabAction[] {
-    const earlier = this.#earlier;
-    const isIncluded = JSON.stringify(current.slice(0, earlier.length)) === JSON.stringify(earlier);
-    return isIncluded ? [] : earlier;
+    return contains(current, this.earlier) ? [] : this.earlier;
   }
 
-  discard(): void {
-    this.#earlier = [];
-  }
-
-  /** An offer that the reader has not answered survives another reload. */
-  save({ text, actions }: Work): void {
+  save(work: Work): void {
     try {
-      const work: Work = { text, actions: [...this.missingFrom(actions), ...actions] };
       sessionStorage.setItem(KEY, JSON.stringify(work));
     } catch {
       // Storage is blocked or full. The lab works without it.

@@ -4,10 +4,12 @@
 
 import { WorkerClient } from '../../kit/page/worker-client.ts';
 import { Player, type PlayerOf } from '../../kit/play/player.svelte.ts';
-import { type LabAction, type OpenAction, startsDatabase } from './actions.ts';
+import { filesIn, type LabAction, nameOf, type OpenAction, startsDatabase } from './actions.ts';
 import { type LabEvent, type Progress, STOPPED_TEXT } from './events.ts';
 import { checksumsOf, type FileContents, readFiles } from './files.ts';
+import { endingWith, joined, type Report, reportOf } from './replay.ts';
 import type { Calls } from './run/worker.ts';
+import { SavedWork } from './saved-work.svelte.ts';
 import { Recording, sqlLab } from './scenario.ts';
 
 /** The control that started a task, next to which its progress and its problem are shown. */
@@ -25,8 +27,11 @@ export class Session {
   origin: Origin = $state('editor');
   /** Set from a press on Stop until the task has ended. */
   stopping: 'asked' | 'overdue' | undefined = $state();
+  readonly saved = new SavedWork();
+  /** The result of the latest replay, until the reader dismisses it. */
+  report: Report | undefined = $state.raw();
   readonly #recording: Recording;
-  readonly #onLinkOpened: () => void;
+  readonly #onReplayed: () => void;
   readonly #files = new Map<number, FileContents>();
   readonly #worker = new WorkerClient<Calls, Progress>(
     () => new Worker(new URL('./run/worker.ts', import.meta.url), { type: 'module' }),
@@ -40,13 +45,19 @@ export class Session {
   /** The action that the worker ran in place of the latest press, because it was stopped. */
   #stopped: LabAction | undefined;
 
-  constructor(opening: readonly LabEvent[], onLinkOpened: () => void) {
+  constructor(opening: readonly LabEvent[], onReplayed: () => void) {
     this.#recording = new Recording(opening);
-    this.#onLinkOpened = onLinkOpened;
+    this.#onReplayed = onReplayed;
     this.player = new Player({
       ...sqlLab(this.#recording),
       preload: (actions) => this.#preload(actions),
     });
+  }
+
+  /** The saved actions that the reader has neither repeated nor discarded, and the current ones. */
+  get work(): readonly LabAction[] {
+    const { actions } = this.player.run.history;
+    return joined(this.saved.missingFrom(actions), actions);
   }
 
   /**
@@ -59,7 +70,7 @@ export class Session {
     return this.#enqueue(isFileTask ? 'file bar' : 'editor', () => this.#press(timed, isPlayed));
   }
 
-  /** Opens a database, imports a CSV file, or supplies the file that a share link lacks. */
+  /** Opens a database, imports a CSV file, or replays the saved or shared work that needs it. */
   openFile(files: readonly File[]): Promise<void> {
     const { player } = this;
     return this.#enqueue('file bar', async () => {
@@ -69,21 +80,29 @@ export class Session {
       this.#isInterruptible = true;
       const { action, contents } = await readFiles(files, taken);
       if (this.stopping) throw new Error(STOPPED_TEXT);
-      this.#files.set(action.checksum, contents);
-      const missing = checksumsOf({ action, contents }).find((checksum) =>
-        player.entries.some(
-          ({ event }) => event.type === 'lab.rejected' && event.missing === checksum,
-        ),
+      const actions = this.work;
+      const checksums = checksumsOf({ action, contents });
+      const awaited = filesIn(actions).filter(({ checksum }) => !this.#files.has(checksum));
+      const same = awaited.findLast(({ checksum }) => checksums.includes(checksum));
+      const original = same ?? awaited.findLast((one) => nameOf(one) === nameOf(action));
+      const { checksum } = action;
+      this.#files.set(checksum, contents);
+      if (original === undefined) return this.#press(action, false);
+      const supplied = actions.map((one) =>
+        'checksum' in one && one.checksum === original.checksum ? { ...one, checksum } : one,
       );
-      if (missing === undefined) return this.#press(action, false);
-      this.#files.set(missing, contents);
-      return this.#rerun(player.run.history.actions);
+      const ordered = endingWith(supplied, actions.indexOf(original));
+      await this.#rerun(ordered, same ? [] : [nameOf(original)]).catch((error: Error) => {
+        this.#files.delete(checksum);
+        throw error;
+      });
     });
   }
 
-  /** Replaces the run with these actions. Like a share link, they ask for any file that they need. */
-  restore(actions: readonly LabAction[]): Promise<void> {
-    return this.#enqueue('editor', () => this.#rerun(actions));
+  /** Runs the saved actions and the current ones. Like a share link, they ask for their files. */
+  restore(): Promise<void> {
+    const last = this.saved.earlier.length - 1;
+    return this.#enqueue('editor', () => this.#rerun(endingWith(this.work, last), []));
   }
 
   /** Returns the size of a database file, or 0 if the reader has not supplied it. */
@@ -127,12 +146,14 @@ export class Session {
   }
 
   /** Runs the actions on a new worker, because the current one may have run them without a file. */
-  async #rerun(actions: readonly LabAction[]): Promise<void> {
+  async #rerun(actions: readonly LabAction[], changed: readonly string[]): Promise<void> {
     const history = { ...this.player.run.history, actions };
     this.#worker.stop();
     await this.#simulate(history.actions, 0);
     this.player.replace(history, 'linked', Number.POSITIVE_INFINITY);
-    this.#onLinkOpened();
+    this.report = reportOf(this.player.run, [...(this.report?.changed ?? []), ...changed]);
+    this.#onReplayed();
+    this.saved.earlier = [];
   }
 
   #enqueue(origin: Origin, task: () => Promise<void>): Promise<void> {
@@ -151,6 +172,8 @@ export class Session {
   }
 
   #preload(history: readonly LabAction[]): Promise<void> | undefined {
+    // A link replaces the run, even if only the Back button has led to it.
+    if (!this.#isRunningTask) this.saved.earlier = this.work;
     const knownCount = this.#recording.countKnown(history);
     if (knownCount === history.length) return undefined;
     const preloaded = this.#simulate(history, knownCount).catch((error: Error) => {
@@ -159,8 +182,12 @@ export class Session {
       throw new Error('Nothing has changed. The lab’s message gives the reason.');
     });
     // The player opens a share link by itself, and later presses must wait for that too.
+    const onOpened = (): void => {
+      this.report = filesIn(history).length > 0 ? reportOf(this.player.run, []) : undefined;
+      this.#onReplayed();
+    };
     if (!this.#isRunningTask)
-      void this.#enqueue('editor', () => preloaded.then(this.#onLinkOpened, () => {}));
+      void this.#enqueue('editor', () => preloaded.then(onOpened, () => {}));
     return preloaded;
   }
 

@@ -52,8 +52,6 @@ export interface LabState {
   readonly loaded: readonly string[];
   /** The reason that the latest action had no effect. */
   readonly notice: string;
-  /** The reason that a file of a share link could not be loaded, and the file's checksum. */
-  readonly missing?: { readonly message: string; readonly checksum: number };
 }
 
 export const INITIAL: LabState = {
@@ -92,9 +90,7 @@ export function project(previous: LabState, { event }: Recorded<LabEvent>): LabS
     case 'lab.restart':
       return { ...state, down: undefined };
     case 'lab.rejected':
-      return event.missing === undefined
-        ? { ...state, notice: event.message }
-        : { ...state, missing: { message: event.message, checksum: event.missing } };
+      return { ...state, notice: event.message };
     default:
       return state;
   }

@@ -81,7 +81,7 @@ test('a logged query is fixed with an index, and a link replays it', { tag: '@lo
   );
   const other = await openElsewhere(browser, url);
   const there = other.locator('[data-figure="sql-lab"]');
-  await expect(there.getByRole('alert')).toContainText('does not contain the file app.db', SLOW);
+  await expect(there.getByRole('alert')).toContainText('Open the file app.db', SLOW);
   await pickerOf(there).setInputFiles(files);
   await expect.poll(() => moment(there), SLOW).toEqual(await moment(lab));
   await other.context().close();

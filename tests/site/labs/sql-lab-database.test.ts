@@ -151,7 +151,7 @@ function testSession(open: OpenAction): void {
   test('a link without the file asks for it, and runs nothing', { tags: 'extended' }, async () => {
     await act({ ...open, checksum: 2 });
     expect(await act(runAction('SELECT 1'))).toMatchObject({
-      missing: { checksum: 2 },
+      notice: expect.stringContaining(open.name),
       statements: [],
     });
   });

@@ -157,7 +157,7 @@ test('a share link omits the CSV file, and replays once it is opened', async ({
   expect(Buffer.from(url.split('.').at(-1) ?? '', 'base64url').toString()).not.toContain('Rexford');
   const other = await openElsewhere(browser, url);
   const there = other.locator('[data-figure="sql-lab"]');
-  await expect(there.getByRole('alert')).toContainText('does not contain the CSV file', SLOW);
+  await expect(there.getByRole('alert')).toContainText('Open the CSV file', SLOW);
   await there.locator('input[type="file"]').setInputFiles(file);
   await expect.poll(() => moment(there), SLOW).toEqual(await moment(lab));
   await expect.poll(() => textIn(editorOf(there))).toMatch(PETS_QUERY);

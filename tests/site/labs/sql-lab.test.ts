@@ -136,7 +136,9 @@ describe('one session', { tags: 'extended', shuffle: false }, () => {
       ["'Rex'", '3'],
       ["'O''Malley; Jr.'", '11'],
     ]);
-    expect((await act({ do: 'import', table: 'cars', checksum: 2 })).missing?.checksum).toBe(2);
+    expect((await act({ do: 'import', table: 'cars', checksum: 2 })).notice).toContain(
+      'table cars',
+    );
     const { strips } = await act({ do: 'run', who: 'B', text: 'DROP TABLE pets' });
     expect(strips.map(({ name }) => name)).toEqual(['customers', 'orders', 'by_customer']);
   });

@@ -1,17 +1,16 @@
 <svelte:options css="injected" />
 
 <script lang="ts">
-// PostgreSQL's response to the reader's statements. The build never renders this component, and
-// would drop its styles, so its script contains them.
+// PostgreSQL's response to one statement. The build never renders this component, and would drop
+// its styles, so its script contains them.
 import { type Outcome, ROWS_MAX } from './session.ts';
 
 let { outcome }: { outcome: Outcome } = $props();
-const { lines, table, error, isInTransaction } = $derived(outcome);
+const { lines, table, error } = $derived(outcome);
 </script>
 
 {#if lines.length > 0}<p class="report ui-mono ui-break">{lines.join('\n')}</p>{/if}
 {#if error}<p class="report ui-mono ui-break ui-bad">{error}</p>{/if}
-{#if isInTransaction}<p>Your transaction is still open. End it with COMMIT or ROLLBACK.</p>{/if}
 {#if table}
   <table class="ui-table ui-mono" aria-live="off">
     <thead>

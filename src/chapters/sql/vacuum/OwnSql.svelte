@@ -23,7 +23,8 @@ let { label }: { label: string } = $props();
 let phase: 'off' | 'starting' | 'ready' | 'running' = $state('off');
 let status = $state('');
 let text = $state(`${UPDATE};`);
-let outcome: Outcome | undefined = $state.raw();
+let outcomes: readonly Outcome[] = $state.raw([]);
+let omittedCount = $state(0);
 let heap: Heap | string = $state.raw('');
 let tables: Tables = $state.raw({});
 let changes: readonly Change[] | undefined = $state.raw();
@@ -58,6 +59,8 @@ async function perform(
     [phase, status] = ['off', failureOf(failure as WorkerError)];
   }
   await tick();
+  // An error follows the output of the statements before it.
+  if (outcomes.at(-1)?.error) root.querySelector('.result')?.scrollBy(0, Number.MAX_SAFE_INTEGER);
   // A page of narrow rows is taller than its room.
   const version = [...root.querySelectorAll('.written')].at(-1);
   const drawing = version?.closest('.drawing');
@@ -79,11 +82,12 @@ async function follow(): Promise<readonly Change[] | undefined> {
   return survey?.changes;
 }
 
+/** Compares only the start and the end of a run, between which a version can come and go. */
 function changesText(all: readonly Change[]): string {
   const pages = all.map((change) => change.page).sort((a, b) => a - b);
-  if (pages.length === 0) return 'No version was written or removed.';
-  if (pages.length > 3) return `Versions changed on ${counted(pages.length, 'page')}.`;
-  return `Versions changed on page${pages.length > 1 ? 's' : ''} ${listText(pages)}.`;
+  if (pages.length === 0) return 'The table accounts has the same versions as before.';
+  if (pages.length > 3) return `Versions in accounts changed on ${counted(pages.length, 'page')}.`;
+  return `Versions in accounts changed on page${pages.length > 1 ? 's' : ''} ${listText(pages)}.`;
 }
 
 function failureOf({ kind }: WorkerError): string {
@@ -100,7 +104,7 @@ function start(): void {
   const shown = openingFigure.statements;
   const statements = shown.length > UPDATES.setup.length ? shown : UPDATES.setup;
   [status, page] = ['Starting PostgreSQL.', 0];
-  outcome = changes = error = undefined;
+  [outcomes, changes, error] = [[], undefined, undefined];
   void perform('starting', () => client.call('start', { directory, statements }).then(follow));
   void tick().then(() => root.scrollIntoView({ block: 'nearest' }));
 }
@@ -110,8 +114,8 @@ function run(): void {
   status = 'Running. Stopping a statement discards your changes to the database.';
   void perform('running', async () => {
     const sql = text;
-    outcome = await client.call('run', sql);
-    const { error: message, errorOffset: offset } = outcome;
+    ({ outcomes, omittedCount } = await client.call('run', sql));
+    const { error: message, errorOffset: offset } = outcomes.at(-1) ?? {};
     error = message && sql === text ? { message, offset } : undefined;
     changes = await follow();
   });
@@ -182,12 +186,16 @@ function showPage({ valueAsNumber }: HTMLInputElement): void {
         </div>
       {/if}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard must be able to scroll it) -->
-      <div class="result" role="status" tabindex={outcome ? 0 : undefined}>
+      <div class="result" role="status" tabindex={outcomes.length > 0 ? 0 : undefined}>
         {#if status}
           <p>{status}</p>
-        {:else if outcome}
-          <OutcomeView {outcome} />
-          {#if changes}<p>{changesText(changes)}</p>{/if}
+        {:else if outcomes.length > 0}
+          {#if omittedCount > 0}<p>The output omits {counted(omittedCount, 'statement')}.</p>{/if}
+          {#each outcomes as outcome (outcome)}<OutcomeView {outcome} />{/each}
+          {#if outcomes.at(-1)?.isInTransaction}
+            <p>Your transaction is still open. End it with COMMIT or ROLLBACK.</p>
+          {/if}
+          {#if changes && 'accounts' in tables}<p>{changesText(changes)}</p>{/if}
         {:else if phase === 'ready'}
           <p class="ui-note">The drawing will outline the versions that your SQL writes.</p>
         {/if}

@@ -26,7 +26,9 @@ export async function takeCensus(db: Database): Promise<Census> {
  * update's new version rather than its old one. Among equals, the page that is `shown` is first.
  */
 export function changesBetween(before: Census, after: Census, shown: number): Change[] {
-  const changes = after.flatMap((versions, page) => {
+  // VACUUM and TRUNCATE can remove pages.
+  const changes = (after.length < before.length ? before : after).flatMap((_, page) => {
+    const versions = after[page] ?? '';
     const earlier = before[page] ?? '';
     if (versions === earlier) return [];
     const written = versions

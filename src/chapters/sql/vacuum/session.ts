@@ -9,12 +9,13 @@ export const ROWS_MAX = 50;
 const BATCH_ROWS = 100;
 const CELL_LENGTH_MAX = 200;
 const LINES_MAX = 40;
+const STATEMENTS_MAX = 50;
 const IN_FAILED_TRANSACTION = '25P02';
 
+/** The response to one statement. */
 export interface Outcome {
   /** Command tags and notices, such as `UPDATE 1`. */
   readonly lines: string[];
-  /** The result of the last statement that has columns. */
   table?:
     | { readonly columns: readonly string[]; readonly rows: string[][]; isCut: boolean }
     | undefined;
@@ -57,11 +58,19 @@ export class Session {
     this.#serialize = serialize;
   }
 
-  /** Runs the statements of `text` until one fails. */
-  async run(text: string): Promise<Outcome> {
-    const outcome: Outcome = { lines: [] };
+  /** Runs statements until one fails. Of too many outcomes, those without rows are omitted first. */
+  async run(text: string): Promise<{ outcomes: Outcome[]; omittedCount: number }> {
+    const outcomes: Outcome[] = [];
+    let omittedCount = 0;
     let offset = 0;
     for (const statement of statementsIn(text)) {
+      if (outcomes.length === STATEMENTS_MAX) {
+        const plain = outcomes.findIndex(({ table }) => !table);
+        outcomes.splice(Math.max(plain, 0), 1);
+        omittedCount++;
+      }
+      const outcome: Outcome = { lines: [] };
+      outcomes.push(outcome);
       offset = text.indexOf(statement, offset);
       const position = await this.#execute(statement, outcome);
       // PostgreSQL counts code points from 1, and JavaScript counts UTF-16 units from 0.
@@ -70,7 +79,7 @@ export class Session {
       if (outcome.error) break;
       offset += statement.length;
     }
-    return outcome;
+    return { outcomes, omittedCount };
   }
 
   /** Returns the schema and the changes since the last survey, unless `inspect` would fail too. */
@@ -104,7 +113,6 @@ export class Session {
   /** Runs a statement to its end, in batches of rows. Returns the position of its error, or 0. */
   async #execute(text: string, outcome: Outcome): Promise<number> {
     const wire = this.#serialize;
-    const previousTable = outcome.table;
     let earlierRows = 0;
     let position = 0;
     /** Returns whether the statement has more rows to send. */
@@ -119,7 +127,7 @@ export class Session {
       await send(request);
     while (await send(wire.execute({ rows: BATCH_ROWS }))) earlierRows += BATCH_ROWS;
     await send(wire.sync());
-    if (outcome.error) outcome.table = previousTable;
+    if (outcome.error) outcome.table = undefined;
     return position;
   }
 }

@@ -22,8 +22,10 @@ import {
 import {
   CONNECTIONS,
   type Connection,
+  type FileAction,
   type ImportAction,
   type LabAction,
+  nameOf,
   type OpenAction,
   type RunAction,
 } from '../actions.ts';
@@ -69,7 +71,7 @@ export class LabDatabase {
     hasIndex: (name) => this.#log.keys.hasIndex(name),
   });
   #hasOrders = false;
-  /** Set if a share link names a database file that the reader has not opened. */
+  /** Set if a replay names a database file that the reader has not opened. */
   #missingFile: OpenAction | undefined;
 
   /**
@@ -113,8 +115,7 @@ export class LabDatabase {
       this.#loadTable('orders', insertStatements('orders', orderRows(SHOP)));
     this.#hasOrders = true;
     this.#onProgress({ text: 'Running…' });
-    if (this.#missingFile)
-      this.#reportMissing(`the file ${this.#missingFile.name}`, this.#missingFile.checksum);
+    if (this.#missingFile) this.#reportMissing(this.#missingFile);
     else if (action.do === 'run') yield* this.#throttled(this.#runScript(action));
     else if (action.do === 'try') yield* this.#throttled(this.#tryIndex(action.text));
     else if (action.do === 'import') this.#importCsv(action);
@@ -139,7 +140,7 @@ export class LabDatabase {
     this.#log.emit({ type: 'lab.open', file, warnings, lookups });
     if (source) return;
     this.#missingFile = file;
-    this.#reportMissing(`the file ${file.name}`, file.checksum);
+    this.#reportMissing(file);
   }
 
   *#runScript({ who: connection, text, crashes, timeMs }: RunAction): Work<void> {
@@ -238,7 +239,7 @@ export class LabDatabase {
     const { table, checksum, replaces = action.decimal !== undefined } = action;
     const bytes = this.#files.get(checksum);
     if (!(bytes instanceof Uint8Array)) {
-      this.#reportMissing(`the CSV file of the table ${table}`, checksum);
+      this.#reportMissing(action);
       return;
     }
     const warnings: string[] = [];
@@ -273,8 +274,8 @@ export class LabDatabase {
     this.#log.emit({ type: 'lab.load', table, rowCount, ...(csv && { csv }) });
   }
 
-  #reportMissing(file: string, checksum: number): void {
-    const message = `The link does not contain ${file}. Open the same file to replay the run.`;
-    this.#log.emit({ type: 'lab.rejected', message, missing: checksum });
+  #reportMissing(file: FileAction): void {
+    const message = `Open ${nameOf(file)} to run this step. The lab never saves or shares a file.`;
+    this.#log.emit({ type: 'lab.rejected', message, missing: file.checksum });
   }
 }

@@ -52,12 +52,22 @@ function setHeader(line: number | null | undefined): void {
 
 <style>
 div {
-  column-gap: var(--space-4);
-  padding-block: var(--space-2);
+  align-items: end;
+}
+
+@container figure (width >= 50rem) {
+  div > :global(label) {
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0;
+    min-width: 0;
+  }
 }
 
 input.control {
   width: 8rem;
+  max-width: 100%;
   font-size: 1rem;
 }
 </style>

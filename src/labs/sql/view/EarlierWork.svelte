@@ -1,41 +1,52 @@
 <script lang="ts">
-// Offers to run the statements from before a reload again, and lists them.
+// Offers to run the steps from before a reload again, or reports on a replay. It lists the steps.
 import Prose from '../../../kit/ui/Prose.svelte';
 import { LAB_ACTIONS, type LabAction } from '../actions.ts';
 import { counted } from '../counted.ts';
+import type { Session } from '../session.svelte.ts';
 
 interface Props {
-  actions: readonly LabAction[];
-  isBusy: boolean;
-  onrun: () => void;
-  ondiscard: () => void;
+  earlier: readonly LabAction[];
+  session: Session;
+  /** Called when the pressed button disappears. */
+  ongone: () => void;
 }
-let { actions, isBusy, onrun, ondiscard }: Props = $props();
+let { earlier, session, ongone }: Props = $props();
 
+const report = $derived(earlier.length > 0 ? undefined : session.report);
+const steps = $derived(counted(earlier.length, 'earlier step'));
+const text = $derived(report?.text ?? `The database was reset. Repeat your ${steps}?`);
 const lines = $derived(
-  actions.map((action) => ('text' in action ? action.text : `-- ${LAB_ACTIONS.label(action)}`)),
+  (report?.actions ?? earlier).map((action, index) => {
+    const line = 'text' in action ? action.text : `-- ${LAB_ACTIONS.label(action)}`;
+    return report?.errors[index] ? `${line}\n-- Failed: ${report.errors[index]}` : line;
+  }),
 );
+
+function close(): void {
+  ongone();
+  if (report) session.report = undefined;
+  else session.saved.earlier = [];
+}
 </script>
 
-<section class="ui-row" aria-label="Earlier work">
+<section class="ui-row ui-break" aria-label={report ? 'Replay' : 'Earlier work'}>
   <details>
-    <summary>
-      <Prose
-        text="The reload reset the database. Repeat your {counted(actions.length, 'earlier step')}?"
-      />
-    </summary>
-    <pre class="ui-mono ui-break">{lines.join('\n')}</pre>
+    <summary aria-live="polite"><Prose {text} /></summary>
+    <pre class="ui-mono">{lines.join('\n')}</pre>
   </details>
-  <button
-    class="action"
-    type="button"
-    data-primary
-    aria-disabled={isBusy}
-    onclick={() => isBusy || onrun()}
-  >
-    Run again
-  </button>
-  <button class="action" type="button" onclick={ondiscard}>Discard</button>
+  {#if !report}
+    <button
+      class="action"
+      type="button"
+      data-primary
+      aria-disabled={session.progress !== undefined}
+      onclick={() => session.progress || session.restore().then(ongone)}
+    >
+      Run again
+    </button>
+  {/if}
+  <button class="action" type="button" onclick={close}>{report ? 'Dismiss' : 'Discard'}</button>
 </section>
 
 <style>

@@ -68,13 +68,8 @@ function ondrop(event: DragEvent): void {
 
 <svelte:window {ondragover} {ondrop} ondragleave={() => (isDragging = false)} />
 
-<div
-  class={['ui-stack ui-break', { idle: isIdle }]}
-  role="group"
-  aria-label="Database"
-  bind:this={root}
->
-  <div class="ui-row">
+<div class={['bar ui-break', { idle: isIdle }]} role="group" aria-label="Database">
+  <div class="ui-row" bind:this={root}>
     <p class="text">
       {#if progress}
         <b class="busy">{progress.text}</b>
@@ -106,7 +101,7 @@ function ondrop(event: DragEvent): void {
   </div>
   {#if problem}<p class="problem" role="alert">{problem}</p>{/if}
   {#if areWarningsShown}
-    <ul class="ui-note">
+    <ul class="ui-note" hidden={warnings.length === 0}>
       {#each warnings as warning, index (index)}<li>{warning}.</li>{/each}
     </ul>
     {#if imported}
@@ -117,8 +112,21 @@ function ondrop(event: DragEvent): void {
 {#if isDragging}<p class="target">Drop the file to open it in the lab</p>{/if}
 
 <style>
+/* The first row can stand beside the examples, and the others take the lab's whole width. */
+.bar {
+  display: contents;
+}
+
+.ui-row {
+  flex: 1 1 19rem;
+}
+
+.bar > :global(* + *) {
+  flex-basis: 100%;
+}
+
 /* Until the reader opens a file, the sample comes first. */
-.idle {
+.idle > * {
   order: 1;
 }
 

@@ -95,6 +95,24 @@ test('PostgreSQL loads on the press, and continues from the figure', { tag: '@lo
   expect(trouble).toEqual([]);
 });
 
+test('a script prints the rows of each statement, and the account names its table', {
+  tag: '@long',
+}, async ({ page }) => {
+  test.slow();
+  await page.goto(PAGE);
+  const editor = await startEditor(page);
+  const status = editor.getByRole('status');
+  await run(
+    editor,
+    'CREATE TABLE copy AS TABLE accounts; EXPLAIN TABLE copy; SELECT name FROM copy',
+  );
+  await expect(status.locator('table')).toHaveText([/Seq Scan on copy/, /Ada/]);
+  await expect(status).toContainText('accounts has the same versions');
+  await run(editor, 'TRUNCATE accounts; SELECT generate_series(1, 50); SELEKT');
+  await expect(status).toContainText('Versions in accounts changed on page 0');
+  await expect(status.getByText('syntax error')).toBeInViewport();
+});
+
 test('a failed download can be retried, and a runaway query stopped', { tag: '@long' }, async ({
   page,
   context,

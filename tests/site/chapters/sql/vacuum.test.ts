@@ -93,6 +93,9 @@ describe('the editor', { tags: 'extended' }, () => {
   let db: PGlite;
   let session: Session;
   const reset = () => session.run(`DROP TABLE IF EXISTS accounts; ${UPDATES.setup.join(';')}`);
+  const last = async (sql: string) => (await session.run(sql)).outcomes.at(-1)!;
+  const linesOf = async (sql: string) =>
+    (await session.run(sql)).outcomes.flatMap(({ lines }) => lines);
   const drawn = async (): Promise<string[]> =>
     ((await session.inspect(0)) as Heap).page.versions.map((one) => `${one.text} ${one.status}`);
   beforeAll(async () => {
@@ -103,12 +106,9 @@ describe('the editor', { tags: 'extended' }, () => {
 
   test('runs every example, and VACUUM after another statement', async () => {
     await reset();
-    for (const sql of Object.values(EXAMPLES))
-      expect((await session.run(sql)).error).toBeUndefined();
-    expect((await session.run(`${UPDATE}; VACUUM accounts`)).lines).toEqual(['UPDATE 1', 'VACUUM']);
-    expect((await session.run('VACUUM VERBOSE accounts')).lines.join()).toContain(
-      'not yet removable',
-    );
+    for (const sql of Object.values(EXAMPLES)) expect((await last(sql)).error).toBeUndefined();
+    expect(await linesOf(`${UPDATE}; VACUUM accounts`)).toEqual(['UPDATE 1', 'VACUUM']);
+    expect((await last('VACUUM VERBOSE accounts')).lines.join()).toContain('not yet removable');
   });
 
   // Rows 1 to 20 fill pages 0 and 1, and half of page 2. The drawing starts on page 1.
@@ -164,7 +164,24 @@ describe('the editor', { tags: 'extended' }, () => {
       ],
     ],
     ['SELECT * FROM accounts', []],
-    ['DROP TABLE accounts', []],
+    ['CREATE TEMP TABLE copy AS TABLE accounts; DROP TABLE copy', []],
+    ['DELETE FROM accounts WHERE id > 16; VACUUM accounts', [[2, []]]],
+    [
+      'TRUNCATE accounts',
+      [
+        [1, []],
+        [0, []],
+        [2, []],
+      ],
+    ],
+    [
+      'DROP TABLE accounts',
+      [
+        [1, []],
+        [0, []],
+        [2, []],
+      ],
+    ],
   ])('follows %s', async (sql, expected) => {
     await reset();
     await session.run('INSERT INTO accounts SELECT generate_series(3, 20)');
@@ -186,7 +203,7 @@ describe('the editor', { tags: 'extended' }, () => {
   test('lists the tables, and locates an error in a later statement', async () => {
     await reset();
     const text = "CREATE TEMP TABLE notes (body text); ; SELECT '🦀', nope FROM accounts";
-    expect((await session.run(text)).errorOffset).toBe(text.indexOf('nope'));
+    expect((await last(text)).errorOffset).toBe(text.indexOf('nope'));
     expect((await session.survey(0))?.tables).toEqual({
       accounts: ['id', 'name', 'balance', 'notes'],
       notes: ['body'],
@@ -201,13 +218,13 @@ describe('the editor', { tags: 'extended' }, () => {
 
   test('draws an uncommitted update as pending, and the version that it replaces as live', async () => {
     await reset();
-    expect((await session.run(`BEGIN; ${UPDATE}`)).isInTransaction).toBe(true);
+    expect((await last(`BEGIN; ${UPDATE}`)).isInTransaction).toBe(true);
     const uncommitted = ['Ada 100 live', 'Bob 100 live', 'Ada 101 pending'];
     expect(await drawn()).toEqual(uncommitted);
     const { oldXid, page, counts } = (await session.inspect(0)) as Heap;
     expect(oldXid).toBe(page.versions[2]?.xmin);
     expect(counts).toEqual({ live: 2, dead: 0, held: 0, pending: 1 });
-    expect((await session.run("PREPARE TRANSACTION 'mine'")).isInTransaction).toBe(false);
+    expect((await last("PREPARE TRANSACTION 'mine'")).isInTransaction).toBe(false);
     expect(await drawn()).toEqual(uncommitted);
     await session.run("COMMIT PREPARED 'mine'");
     expect(await drawn()).toEqual(['Ada 100 dead', 'Bob 100 live', 'Ada 101 live']);
@@ -226,20 +243,40 @@ describe('the editor', { tags: 'extended' }, () => {
 
   test('stops at an error, and recovers from a failed transaction', async () => {
     await reset();
-    const { lines, error } = await session.run(`BEGIN; SELEKT; ${UPDATE}`);
-    expect([lines, error]).toEqual([['BEGIN'], expect.stringContaining('syntax error')]);
+    expect((await session.run(`BEGIN; SELEKT; ${UPDATE}`)).outcomes).toMatchObject([
+      { lines: ['BEGIN'] },
+      { error: expect.stringContaining('syntax error') },
+    ]);
     expect(await session.inspect(0)).toContain('Run ROLLBACK');
     await session.run('ROLLBACK');
     expect(await session.inspect(0)).toMatchObject({ counts: { live: 2, dead: 0 } });
   });
 
+  test('keeps the rows of every statement before an error', async () => {
+    await reset();
+    const { outcomes } = await session.run('SELECT 7; EXPLAIN TABLE accounts; SELECT 1 / 0');
+    expect(outcomes.map(({ table }) => table?.rows[0]?.[0])).toEqual([
+      '7',
+      expect.stringContaining('Seq Scan'),
+      undefined,
+    ]);
+  });
+
+  test('bounds the output of a long script, and omits statements without rows first', async () => {
+    const { outcomes, omittedCount } = await session.run(
+      `SELECT 7; ${'RESET work_mem;'.repeat(60)}`,
+    );
+    expect([outcomes.length, omittedCount, outcomes[0]?.table?.rows]).toEqual([50, 11, [['7']]]);
+    expect((await session.run('SELECT 1;'.repeat(60))).outcomes).toHaveLength(50);
+  });
+
   test('limits a large result, but completes the update that returns it', async () => {
     await reset();
-    const { table } = await session.run("SELECT generate_series(1, 200), repeat('x', 9999)");
+    const { table } = await last("SELECT generate_series(1, 200), repeat('x', 9999)");
     expect(table).toMatchObject({ isCut: true, rows: { length: ROWS_MAX } });
     expect(table?.rows[0]?.[1]?.length).toBeLessThan(300);
     const insert = 'INSERT INTO accounts SELECT generate_series(3, 100) RETURNING id';
-    expect((await session.run(insert)).lines).toEqual(['INSERT 0 98']);
+    expect((await last(insert)).lines).toEqual(['INSERT 0 98']);
     expect(await session.inspect(99)).toMatchObject({
       counts: { live: 100 },
       page: { number: 12 },
@@ -250,30 +287,28 @@ describe('the editor', { tags: 'extended' }, () => {
     'runs a query to the end of its %i rows',
     async (count) => {
       await session.run('DROP SEQUENCE IF EXISTS calls; CREATE SEQUENCE calls');
-      expect(
-        await session.run(`SELECT nextval('calls') FROM generate_series(1, ${count})`),
-      ).toMatchObject({
-        lines: [`SELECT ${count}`],
-        table: { isCut: count > ROWS_MAX, rows: { length: Math.min(count, ROWS_MAX) } },
-      });
-      expect((await session.run("SELECT nextval('calls') - 1")).table?.rows).toEqual([
-        [`${count}`],
-      ]);
+      expect(await last(`SELECT nextval('calls') FROM generate_series(1, ${count})`)).toMatchObject(
+        {
+          lines: [`SELECT ${count}`],
+          table: { isCut: count > ROWS_MAX, rows: { length: Math.min(count, ROWS_MAX) } },
+        },
+      );
+      expect((await last("SELECT nextval('calls') - 1")).table?.rows).toEqual([[`${count}`]]);
     },
   );
 
   test('reports an error in a late row, without a partial result', async () => {
-    const { error, table } = await session.run('SELECT 1 / (5000 - generate_series(1, 5000))');
+    const { error, table } = await last('SELECT 1 / (5000 - generate_series(1, 5000))');
     expect([error, table]).toEqual(['ERROR: division by zero', undefined]);
-    expect((await session.run('SELECT 1')).lines).toEqual(['SELECT 1']);
+    expect((await last('SELECT 1')).lines).toEqual(['SELECT 1']);
   });
 
   test('never holds a large result in memory', async () => {
     using requests = vi.spyOn(db, 'execProtocol');
-    expect((await session.run('SELECT generate_series(1, 10000)')).lines).toEqual(['SELECT 10000']);
+    expect((await last('SELECT generate_series(1, 10000)')).lines).toEqual(['SELECT 10000']);
     const counts = requests.mock.settledResults.map(({ value }) => value.messages.length);
     expect(Math.max(...counts)).toBeLessThan(1000);
-    expect((await session.run('SHOW temp_file_limit')).table?.rows).toEqual([['256MB']]);
+    expect((await last('SHOW temp_file_limit')).table?.rows).toEqual([['256MB']]);
   });
 
   test('draws a redefined table, and explains an empty or missing one', async () => {
