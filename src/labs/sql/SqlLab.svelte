@@ -58,7 +58,7 @@ const isFileTask = $derived(session.origin === 'file bar');
 const isBusy = $derived(session.progress !== undefined);
 const isIndexMissing = $derived(statusOf(lab.tuning) === 'missing');
 const isUntouched = $derived(!lab.file && lab.statements.length <= 1);
-const actions = $derived(player.run.history.actions);
+const { actions } = $derived(player.run.history);
 const earlier = $derived(saved.missingFrom(actions));
 
 onMount(() => {
@@ -133,12 +133,6 @@ function showReplayed(): void {
 }
 </script>
 
-{#snippet earlierWork()}
-  {#if earlier.length > 0 || (session.report && contains(actions, session.report.actions))}
-    <EarlierWork {earlier} {session} ongone={keepFocus} />
-  {/if}
-{/snippet}
-
 {#snippet fileBar()}
   <FileBar
     {lab}
@@ -188,7 +182,7 @@ function showReplayed(): void {
 
 {#snippet query()}
   <div class="ui-stack">
-    {@render earlierWork()}
+    <EarlierWork {earlier} {session} onpress={keepFocus} />
     <div class="sources">
       <Examples
         {lab}
@@ -217,7 +211,7 @@ function showReplayed(): void {
 
 {#snippet servers()}
   <div class="ui-stack">
-    {@render earlierWork()}
+    <EarlierWork {earlier} {session} onpress={keepFocus} />
     {@render fileBar()}
     {#if lab.file}
       <Placement

@@ -36,9 +36,8 @@ export function endingWith(actions: Actions, index: number): Actions {
   return next < 0 ? actions : [...actions.slice(next), ...opened(actions.slice(0, next))];
 }
 
-function opened(actions: Actions): Actions {
-  return actions[0] && startsDatabase(actions[0]) ? actions : [{ do: 'sample' }, ...actions];
-}
+const opened = (actions: Actions): Actions =>
+  actions[0] && startsDatabase(actions[0]) ? actions : [{ do: 'sample' }, ...actions];
 
 export function reportOf(run: Run<LabAction, LabEvent>, changed: readonly string[]): Report {
   const { actions } = run.history;

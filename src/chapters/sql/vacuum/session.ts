@@ -16,9 +16,7 @@ const IN_FAILED_TRANSACTION = '25P02';
 export interface Outcome {
   /** Command tags and notices, such as `UPDATE 1`. */
   readonly lines: string[];
-  table?:
-    | { readonly columns: readonly string[]; readonly rows: string[][]; isCut: boolean }
-    | undefined;
+  table?: { readonly columns: readonly string[]; readonly rows: string[][]; isCut: boolean };
   error?: string;
   /** The offset of the error in the reader's text, if PostgreSQL reports a position. */
   errorOffset?: number;
@@ -127,7 +125,7 @@ export class Session {
       await send(request);
     while (await send(wire.execute({ rows: BATCH_ROWS }))) earlierRows += BATCH_ROWS;
     await send(wire.sync());
-    if (outcome.error) outcome.table = undefined;
+    if (outcome.error) delete outcome.table;
     return position;
   }
 }

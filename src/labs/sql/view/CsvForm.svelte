@@ -61,7 +61,6 @@ div {
     flex: 1;
     grid-template-columns: minmax(0, 1fr);
     gap: 0;
-    min-width: 0;
   }
 }
 

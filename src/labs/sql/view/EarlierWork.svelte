@@ -3,15 +3,16 @@
 import Prose from '../../../kit/ui/Prose.svelte';
 import { LAB_ACTIONS, type LabAction } from '../actions.ts';
 import { counted } from '../counted.ts';
+import { contains } from '../replay.ts';
 import type { Session } from '../session.svelte.ts';
 
 interface Props {
   earlier: readonly LabAction[];
   session: Session;
-  /** Called when the pressed button disappears. */
-  ongone: () => void;
+  /** Called after a press, which removes its button. */
+  onpress: () => void;
 }
-let { earlier, session, ongone }: Props = $props();
+let { earlier, session, onpress }: Props = $props();
 
 const report = $derived(earlier.length > 0 ? undefined : session.report);
 const steps = $derived(counted(earlier.length, 'earlier step'));
@@ -24,30 +25,32 @@ const lines = $derived(
 );
 
 function close(): void {
-  ongone();
+  onpress();
   if (report) session.report = undefined;
   else session.saved.earlier = [];
 }
 </script>
 
-<section class="ui-row ui-break" aria-label={report ? 'Replay' : 'Earlier work'}>
-  <details>
-    <summary aria-live="polite"><Prose {text} /></summary>
-    <pre class="ui-mono">{lines.join('\n')}</pre>
-  </details>
-  {#if !report}
-    <button
-      class="action"
-      type="button"
-      data-primary
-      aria-disabled={session.progress !== undefined}
-      onclick={() => session.progress || session.restore().then(ongone)}
-    >
-      Run again
-    </button>
-  {/if}
-  <button class="action" type="button" onclick={close}>{report ? 'Dismiss' : 'Discard'}</button>
-</section>
+{#if earlier.length > 0 || (report && contains(session.work, report.actions))}
+  <section class="ui-row ui-break" aria-label={report ? 'Replay' : 'Earlier work'}>
+    <details>
+      <summary aria-live="polite"><Prose {text} /></summary>
+      <pre class="ui-mono">{lines.join('\n')}</pre>
+    </details>
+    {#if !report}
+      <button
+        class="action"
+        type="button"
+        data-primary
+        aria-disabled={session.progress !== undefined}
+        onclick={() => session.progress || session.restore().then(onpress)}
+      >
+        Run again
+      </button>
+    {/if}
+    <button class="action" type="button" onclick={close}>{report ? 'Dismiss' : 'Discard'}</button>
+  </section>
+{/if}
 
 <style>
 section {
