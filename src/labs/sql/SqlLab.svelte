@@ -4,7 +4,7 @@
 
 import { onDestroy, onMount } from 'svelte';
 import Figure from '../../kit/ui/Figure.svelte';
-import { type RunAction, runAction } from './actions.ts';
+import { filesIn, type RunAction, runAction } from './actions.ts';
 import { statusOf } from './advice.ts';
 import { counted } from './counted.ts';
 import { Draft } from './draft.svelte.ts';
@@ -136,6 +136,7 @@ function showReplayed(): void {
 {#snippet fileBar()}
   <FileBar
     {lab}
+    hasFiles={filesIn(session.work).length > 0}
     progress={isFileTask ? session.progress : undefined}
     problem={isFileTask ? problem : ''}
     onfiles={(files) => showLoaded(session.openFile(files))}
@@ -372,7 +373,7 @@ function showReplayed(): void {
   }
 
   .row:has(> :global([data-panel='Result'])) {
-    grid-template-columns: 20rem minmax(17rem, max-content) minmax(11rem, 1fr);
+    grid-template-columns: 20rem minmax(30%, max-content) minmax(11rem, 1fr);
   }
 
   .upper {

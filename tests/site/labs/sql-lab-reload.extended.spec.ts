@@ -159,6 +159,7 @@ test('the work survives a section link, Back and the labs’ index', { tag: '@ph
   await page.goto('lab/');
   await press(page.locator('main a[href$="/lab/sql/"]').first(), hasTouch);
   await expect(lab.offer).toContainText('3 earlier steps', SLOW);
+  await expect(lab.root.getByRole('button', { name: 'Open a file' })).toBeInViewport();
   await lab.open(PETS);
   await lab.shows('103');
   await expect(lab.tables).toContainText('notes');

@@ -65,8 +65,7 @@ div {
 }
 
 input.control {
-  width: 8rem;
-  max-width: 100%;
+  width: min(8rem, 100%);
   font-size: 1rem;
 }
 </style>

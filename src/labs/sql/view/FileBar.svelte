@@ -11,6 +11,7 @@ const UNFOLDED_LENGTH_MAX = 400;
 
 interface Props {
   lab: LabState;
+  hasFiles: boolean;
   /** The progress of a file that is loading. */
   progress: Progress | undefined;
   /** The reason that a file was not opened, or empty. */
@@ -18,7 +19,7 @@ interface Props {
   onfiles: (files: readonly File[]) => void;
   onimport: (action: ImportAction) => void;
 }
-let { lab, progress, problem, onfiles, onimport }: Props = $props();
+let { lab, hasFiles, progress, problem, onfiles, onimport }: Props = $props();
 
 let root: HTMLElement;
 let picker: HTMLInputElement;
@@ -32,7 +33,7 @@ const isUnfolded = $derived(
       (warnings.length > 0 && warnings.join().length <= UNFOLDED_LENGTH_MAX)),
 );
 let areWarningsShown = $derived(isUnfolded);
-const isIdle = $derived(!file && !imported && !progress && !problem);
+const isIdle = $derived(!hasFiles && !progress && !problem);
 
 async function open(files: readonly File[]): Promise<void> {
   onfiles(files);
