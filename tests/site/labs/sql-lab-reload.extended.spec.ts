@@ -150,7 +150,11 @@ test('the work survives a section link, Back and the labs’ index', { tag: '@ph
   await press(page.getByRole('link', { name: 'subset of SQLite' }), hasTouch);
   await page.waitForURL('**/start/sql/');
   await page.goBack();
-  await lab.root.scrollIntoViewIfNeeded();
+  // The browser restores the scroll position at some time after the page has loaded.
+  await expect(async () => {
+    await lab.root.scrollIntoViewIfNeeded();
+    await expect(lab.offer).toBeVisible({ timeout: 1_000 });
+  }).toPass(SLOW);
   await lab.click('Run again');
   await lab.shows('42');
   await lab.open(PETS);
