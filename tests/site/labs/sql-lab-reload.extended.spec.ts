@@ -144,9 +144,9 @@ test('the work survives a section link, Back and the labs’ index', { tag: '@ph
   hasTouch,
 }) => {
   const lab = await openLab(page, hasTouch);
-  await lab.run('CREATE TABLE notes (id INTEGER); SELECT 6 * 7', '42');
+  await lab.run('CREATE TABLE notes (id INTEGER); SELECT 7 * 111', '777');
   await press(page.getByRole('link', { name: 'Your own database' }), hasTouch);
-  await lab.shows('42');
+  await lab.shows('777');
   await press(page.getByRole('link', { name: 'subset of SQLite' }), hasTouch);
   await page.waitForURL('**/start/sql/');
   await page.goBack();
@@ -156,7 +156,7 @@ test('the work survives a section link, Back and the labs’ index', { tag: '@ph
     await expect(lab.offer).toBeVisible({ timeout: 1_000 });
   }).toPass(SLOW);
   await lab.click('Run again');
-  await lab.shows('42');
+  await lab.shows('777');
   await lab.open(PETS);
   await lab.shows('Rexford');
   await lab.run(UPDATE, '103');
