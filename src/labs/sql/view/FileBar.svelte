@@ -11,6 +11,7 @@ const UNFOLDED_LENGTH_MAX = 400;
 
 interface Props {
   lab: LabState;
+  hasFiles: boolean;
   /** The progress of a file that is loading. */
   progress: Progress | undefined;
   /** The reason that a file was not opened, or empty. */
@@ -18,7 +19,7 @@ interface Props {
   onfiles: (files: readonly File[]) => void;
   onimport: (action: ImportAction) => void;
 }
-let { lab, progress, problem, onfiles, onimport }: Props = $props();
+let { lab, hasFiles, progress, problem, onfiles, onimport }: Props = $props();
 
 let root: HTMLElement;
 let picker: HTMLInputElement;
@@ -32,7 +33,7 @@ const isUnfolded = $derived(
       (warnings.length > 0 && warnings.join().length <= UNFOLDED_LENGTH_MAX)),
 );
 let areWarningsShown = $derived(isUnfolded);
-const isIdle = $derived(!file && !imported && !progress && !problem);
+const isIdle = $derived(!hasFiles && !progress && !problem);
 
 async function open(files: readonly File[]): Promise<void> {
   onfiles(files);
@@ -68,13 +69,8 @@ function ondrop(event: DragEvent): void {
 
 <svelte:window {ondragover} {ondrop} ondragleave={() => (isDragging = false)} />
 
-<div
-  class={['ui-stack ui-break', { idle: isIdle }]}
-  role="group"
-  aria-label="Database"
-  bind:this={root}
->
-  <div class="ui-row">
+<div class={['bar ui-break', { idle: isIdle }]} role="group" aria-label="Database">
+  <div class="ui-row" bind:this={root}>
     <p class="text">
       {#if progress}
         <b class="busy">{progress.text}</b>
@@ -106,7 +102,7 @@ function ondrop(event: DragEvent): void {
   </div>
   {#if problem}<p class="problem" role="alert">{problem}</p>{/if}
   {#if areWarningsShown}
-    <ul class="ui-note">
+    <ul class="ui-note" hidden={warnings.length === 0}>
       {#each warnings as warning, index (index)}<li>{warning}.</li>{/each}
     </ul>
     {#if imported}
@@ -117,8 +113,21 @@ function ondrop(event: DragEvent): void {
 {#if isDragging}<p class="target">Drop the file to open it in the lab</p>{/if}
 
 <style>
+/* The first row can stand beside the examples, and the others take the lab's whole width. */
+.bar {
+  display: contents;
+}
+
+.ui-row {
+  flex: 1 1 19rem;
+}
+
+.bar > :global(* + *) {
+  flex-basis: 100%;
+}
+
 /* Until the reader opens a file, the sample comes first. */
-.idle {
+.idle > * {
   order: 1;
 }
 
