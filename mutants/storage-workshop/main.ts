@@ -1,8 +1,9 @@
 // npm run workshop:mutants -- [--match TEXT] [STEP ...]
 //
 // Measures the storage workshop's judge with generated mutants: all those of the last solution, and
-// those of the lines that each earlier solution adds. A mutant stops at its first failing case.
-// Exits with code 1 unless the survivors are exactly those in survivors.txt.
+// those of the lines that each earlier solution adds. It also judges the mistakes in size-bugs.ts,
+// which `--match size:` selects. A mutant stops at its first failing case. Exits with code 1 unless
+// the survivors are exactly those in survivors.txt.
 
 import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -11,6 +12,7 @@ import type { Case } from '../../src/kit/runner/harness.ts';
 import { programOf } from '../../src/kit/runner/program-in-node.ts';
 import { harnessOf, STEPS } from '../../src/workshop/checks/harness.ts';
 import { type Mutant, mutantsOf } from './mutate.ts';
+import { sizeBugsOf } from './size-bugs.ts';
 import { readSurvivors } from './survivors.ts';
 
 const SOLUTIONS = new URL('../../src/workshop/solutions/', import.meta.url);
@@ -20,13 +22,13 @@ const sources = globSync('*.ts', { cwd: fileURLToPath(SOLUTIONS) })
 
 const explained = new Set(readSurvivors(new URL('survivors.txt', import.meta.url)));
 
-function mutantsOfStep(step: number): Mutant[] {
+function mutantsOfStep(step: number): Pick<Mutant, 'name' | 'code'>[] {
   const source = sources[step - 1] as string;
   const lines = source.split('\n');
   const old = new Set(step === STEPS ? [] : sources[step - 2]?.split('\n'));
-  return mutantsOf(source)
-    .filter(({ line }) => !old.has(lines[line - 1] as string))
-    .map((mutant) => ({ ...mutant, name: `${step} ${mutant.name}` }));
+  const generated = mutantsOf(source).filter(({ line }) => !old.has(lines[line - 1] as string));
+  const all = [...generated, ...sizeBugsOf(step, source)];
+  return all.map(({ name, code }) => ({ name: `${step} ${name}`, code }));
 }
 
 /** Moves the case that rejects the code to the front, because it is likely to reject the next. */

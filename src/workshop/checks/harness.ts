@@ -2,8 +2,8 @@
 
 import type { Harness } from '../../kit/runner/harness.ts';
 import type { Check } from './check.ts';
+import { generatedChecks } from './generated.ts';
 import { oneFile } from './one-file.ts';
-import { randomCheck } from './random.ts';
 import { withoutRepeats } from './repeats.ts';
 import { reversed } from './reversed.ts';
 import { tables } from './tables.ts';
@@ -11,8 +11,8 @@ import { whole } from './whole.ts';
 
 export const STEPS = 12;
 
-const RANDOM = Array.from({ length: STEPS }, (_, index) => randomCheck(index + 1));
-const ALL: readonly Check[] = [...oneFile, ...tables, ...whole, ...reversed, ...RANDOM];
+const GENERATED = Array.from({ length: STEPS }, (_, index) => generatedChecks(index + 1)).flat();
+const ALL: readonly Check[] = [...oneFile, ...tables, ...whole, ...reversed, ...GENERATED];
 
 export function harnessOf(step: number): Harness {
   const asked = ALL.filter(({ since, until = STEPS }) => since <= step && step <= until);

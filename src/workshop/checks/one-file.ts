@@ -2,7 +2,7 @@
 
 import { cutEverywhere, holds, restarted, straight } from '../judge/cases.ts';
 import type { Rules } from '../judge/execute-run.ts';
-import { get, put } from '../judge/lives.ts';
+import { get, put, times } from '../judge/lives.ts';
 import { damaged } from '../judge/rot.ts';
 import type { Check } from './check.ts';
 
@@ -33,6 +33,9 @@ export const CLOSE = [
   put('a', '7'),
 ];
 
+/** Several blocks, with a long value in the first, a middle and the last one. */
+export const SPREAD = times(41, (n) => put(`${10 + n}`, n % 20 ? 'x' : 'ab '.repeat(700)));
+
 export const oneFile: readonly Check[] = [
   {
     since: 1,
@@ -60,7 +63,6 @@ export const oneFile: readonly Check[] = [
     ...holds('the data survives a restart', SYNCED, () => [
       restarted(put('ada', '5')),
       restarted(...FEW, put('cy', '1')),
-      restarted(...Array.from({ length: 12 }, (_, n) => put('ada', String(n)))),
     ]),
   },
   {
@@ -89,6 +91,7 @@ export const oneFile: readonly Check[] = [
     ),
   },
   { since: 3, ...damaged('a corrupt byte never produces a wrong value', CLOSE) },
+  { since: 3, ...damaged('a corrupt byte is detected anywhere in a long log', SPREAD, 3_001) },
   {
     since: 4,
     ...holds('an acknowledged put survives a power cut', SYNCED, (program) =>

@@ -5,6 +5,7 @@ import { holds, straight } from '../judge/cases.ts';
 import { begin, type Call, commit, on, put } from '../judge/lives.ts';
 import type { Check } from './check.ts';
 import { flush, many, SORTED } from './tables.ts';
+import { snapshot } from './whole.ts';
 
 /** Runs first, so that a scan that fails for any range is not blamed on the reversed one. */
 const FORWARD: Call = { do: 'scan', from: 'a', to: 'z' };
@@ -30,12 +31,7 @@ export const reversed: readonly Check[] = [
   {
     since: 11,
     ...holds('a reversed range is empty in a snapshot', SORTED, () => [
-      straight(
-        ...FILLED,
-        { do: 'snapshot', as: 'snap' },
-        on('snap', FORWARD),
-        on('snap', REVERSED),
-      ),
+      straight(...FILLED, snapshot('snap'), on('snap', FORWARD), on('snap', REVERSED)),
     ]),
   },
   {

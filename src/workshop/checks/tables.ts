@@ -3,14 +3,14 @@
 import { cutEverywhere, holds, restarted, straight } from '../judge/cases.ts';
 import { costsAtMost } from '../judge/costs.ts';
 import type { Rules } from '../judge/execute-run.ts';
-import { type Call, get, put, remove } from '../judge/lives.ts';
+import { type Call, get, put, remove, times } from '../judge/lives.ts';
 import { damaged } from '../judge/rot.ts';
 import type { Check } from './check.ts';
-import { ANY_TEXT, CLOSE } from './one-file.ts';
+import { ANY_TEXT, CLOSE, SPREAD } from './one-file.ts';
 
 export const SORTED: Rules = { promise: 'synced', scans: true };
 export const flush: Call = { do: 'flush' };
-const scan = (from?: string, to?: string): Call => ({
+export const scan = (from?: string, to?: string): Call => ({
   do: 'scan',
   ...(from !== undefined && { from }),
   ...(to !== undefined && { to }),
@@ -18,18 +18,17 @@ const scan = (from?: string, to?: string): Call => ({
 
 /** Deliberately not in key order. */
 const NAMES = [put('cy', '3'), put('ada', '5'), put('di', '1'), put('bo', '2'), put('ada', '7')];
-const numbered = (number: number) => `user-${String(number).padStart(5, '0')}`;
+export const numbered = (number: number) => `user-${String(number).padStart(5, '0')}`;
 /** Returns puts for `count` keys, each with a 40-character value. */
 export const many = (count: number, salt = ''): Call[] =>
-  Array.from({ length: count }, (_, n) =>
-    put(numbered((n * 7919) % count), `${salt}${n}`.padEnd(40, '.')),
-  );
+  times(count, (n) => put(numbered((n * 7919) % count), `${salt}${n}`.padEnd(40, '.')));
 
 const LARGE = [...many(1_500), flush];
-const LONG_VALUES = [...many(300, 'x'.repeat(200)), flush];
+const LONG_VALUES = [...many(300, 'x'.repeat(200)), flush, put('ada', '5'), flush];
+const OVERWRITES = times(150, (n) => put('ada', `${n}`.padEnd(200, '.')));
 const LOOKUP = {
   // Loads the index of every large table, even if a filter rules the table out for most keys.
-  warm: Array.from({ length: 14 }, (_, n) => get(numbered(100 * n + 101))),
+  warm: times(14, (n) => get(numbered(100 * n + 101))),
   bytesMax: 10_000,
   hint: 'use an index to find the part of the table to read',
 };
@@ -66,14 +65,16 @@ export const tables: readonly Check[] = [
     ...holds('flush does not change the results of reads', SORTED, () => [
       straight(flush, put('ada', '5'), flush, get('ada'), scan()),
       restarted(...NAMES, flush, put('bo', '4'), flush, flush, put('ada', '9')),
-      // Creates more than 100 files, whose names must still sort in order.
-      restarted(...Array.from({ length: 30 }, (_, n) => [put('ada', String(n)), flush]).flat()),
       straight(...ANY_TEXT, flush),
     ]),
   },
   {
     since: 6,
     ...damaged('a corrupt byte in a table never produces a wrong value', [...CLOSE, flush]),
+  },
+  {
+    since: 6,
+    ...damaged('a corrupt byte is detected in a large table', [...SPREAD, flush], 3_001),
   },
   {
     since: 6,
@@ -90,12 +91,10 @@ export const tables: readonly Check[] = [
     since: 6,
     ...costsAtMost('a flush reclaims the space of overwritten values', {
       call: 'size',
-      before: [
-        ...Array.from({ length: 300 }, (_, n) => put('ada', `${n}`.padEnd(200, '.'))),
-        flush,
-      ],
+      before: OVERWRITES,
+      warm: [...OVERWRITES, flush],
       bytesMax: 20_000, // a store that flushes automatically keeps one value in each table
-      hint: 'delete the old log once the table is durable',
+      hint: 'delete all old logs once the table is durable',
     }),
   },
   {

@@ -11,35 +11,37 @@
 
 import { briefly, cutEverywhere, holds, restarted, straight } from '../judge/cases.ts';
 import { costsAtMost } from '../judge/costs.ts';
-import { type Call, compact, get, on, put, remove } from '../judge/lives.ts';
+import { type Call, compact, get, on, put, remove, times } from '../judge/lives.ts';
 import type { Check } from './check.ts';
 import { ANY_TEXT } from './one-file.ts';
-import { flush, SORTED } from './tables.ts';
+import { flush, SORTED, scan } from './tables.ts';
 import { transactions } from './transactions.ts';
 
-const snapshot = (as: string): Call => ({ do: 'snapshot', as });
-const close = (on: string): Call => ({ do: 'close', on });
-const scan: Call = { do: 'scan' };
+export const snapshot = (as: string): Call => ({ do: 'snapshot', as });
+export const close = (on: string): Call => ({ do: 'close', on });
 
 /** Two tables, the second of which deletes a key in the first. */
 const DELETED = [put('ada', '5'), put('bo', '2'), flush, remove('ada'), put('bo', '3'), flush];
 
+const MERGES = times(4, () => [compact, scan()]).flat();
+
 const ROUNDS = 20;
+const NAMES = times(20, (n) => `snap${n}`);
 /** Writes one table per round, then deletes all of the long values. */
 const GONE: readonly Call[] = [
-  ...Array.from({ length: ROUNDS }, (_, round) => [
-    ...Array.from({ length: 10 }, (_, n) => put(`key ${n}`, `${round}`)),
-    ...Array.from({ length: 10 }, (_, n) => put(longKey(round, n), 'x')),
+  ...times(ROUNDS, (round) => [
+    ...times(10, (n) => put(`key ${n}`, `${round}`)),
+    ...times(10, (n) => put(longKey(round, n), 'x')),
     flush,
   ]).flat(),
-  ...Array.from({ length: ROUNDS * 10 }, (_, n) => remove(longKey(Math.floor(n / 10), n % 10))),
+  ...times(ROUNDS * 10, (n) => remove(longKey(Math.floor(n / 10), n % 10))),
   flush,
 ];
 function longKey(round: number, n: number): string {
   return `gone ${round} ${n}`.padEnd(100, '.');
 }
 /** Enough compactions to merge all tables two at a time. */
-const compactAll: readonly Call[] = Array.from({ length: ROUNDS + 5 }, () => compact);
+const compactAll: readonly Call[] = times(ROUNDS + 5, () => compact);
 
 export const whole: readonly Check[] = [
   {
@@ -47,17 +49,14 @@ export const whole: readonly Check[] = [
     ...holds('compact does not change the results of reads', SORTED, () => [
       straight(compact, put('ada', '5'), compact, get('ada')),
       restarted(...DELETED, compact, put('cy', '1'), compact, compact),
-      straight(put('ada', '5'), flush, remove('ada'), compact, get('ada'), scan),
+      straight(put('ada', '5'), flush, remove('ada'), compact, get('ada'), scan()),
       restarted(put('ada', '5'), flush, compact, put('ada', '6'), flush, remove('ada'), flush),
       straight(...ANY_TEXT, flush, put('ada', '5'), flush, compact),
-      // Covers merging either adjacent pair of three tables.
-      straight(
-        ...[put('ada', '5'), flush, remove('ada'), flush, put('bo', '1'), flush],
-        ...[compact, scan, compact, scan, compact, scan],
-      ),
+      // Covers merging any adjacent pair of three or four tables.
+      straight(put('ada', '5'), flush, remove('ada'), flush, put('bo', '1'), flush, ...MERGES),
       straight(
         ...[put('ada', '5'), put('bo', '1'), flush, put('cy', '1'), flush, remove('ada'), flush],
-        ...[put('bo', '2'), flush, compact, scan, compact, scan, compact, scan, compact, scan],
+        ...[put('bo', '2'), flush, ...MERGES],
       ),
     ]),
   },
@@ -92,17 +91,11 @@ export const whole: readonly Check[] = [
       ),
       straight(
         ...[put('ada', '5'), put('bo', '2'), snapshot('snap'), remove('ada'), put('cy', '1')],
-        ...[on('snap', scan), scan, on('snap', get('cy'))],
+        ...[on('snap', scan()), scan(), on('snap', get('cy'))],
       ),
       straight(
-        ...[
-          put('ada', '5'),
-          snapshot('snap1'),
-          put('ada', '6'),
-          snapshot('snap2'),
-          put('ada', '7'),
-        ],
-        ...[on('snap1', get('ada')), on('snap2', get('ada')), on('snap1', scan)],
+        ...[put('ada', '5'), snapshot('snap1'), put('ada', '6'), snapshot('snap2')],
+        ...[put('ada', '7'), on('snap1', get('ada')), on('snap2', get('ada')), on('snap1', scan())],
       ),
     ]),
   },
@@ -110,14 +103,14 @@ export const whole: readonly Check[] = [
     since: 11,
     ...holds('flushes and compactions do not affect a snapshot', SORTED, () => [
       straight(put('ada', '5'), snapshot('snap'), flush, on('snap', get('ada'))),
-      straight(put('ada', '5'), snapshot('snap'), put('ada', '6'), flush, on('snap', scan)),
+      straight(put('ada', '5'), snapshot('snap'), put('ada', '6'), flush, on('snap', scan())),
       straight(
         ...[...DELETED, snapshot('snap'), put('bo', '9'), remove('cy'), flush, compact],
-        ...[on('snap', get('bo')), on('snap', scan), put('di', '1'), compact, on('snap', scan)],
+        ...[on('snap', get('bo')), on('snap', scan()), put('di', '1'), compact, on('snap', scan())],
       ),
       straight(
         ...[...DELETED, snapshot('snap1'), put('bo', '4'), flush, snapshot('snap2'), remove('bo')],
-        ...[flush, close('snap1'), compact, compact, compact, on('snap2', scan), scan],
+        ...[flush, close('snap1'), compact, compact, compact, on('snap2', scan()), scan()],
       ),
     ]),
   },
@@ -126,8 +119,8 @@ export const whole: readonly Check[] = [
     ...costsAtMost('closing a snapshot releases its disk space', {
       call: 'size',
       before: [
-        ...[...GONE.slice(0, -1), snapshot('snap1'), snapshot('snap2'), flush, compact],
-        ...[close('snap1'), close('snap2'), put('ada', '5'), flush, ...compactAll],
+        ...[...GONE.slice(0, -1), ...NAMES.map(snapshot), flush, compact],
+        ...[...NAMES.map(close), put('ada', '5'), flush, ...compactAll],
       ],
       bytesMax: 8_000,
       hint: 'delete the files that only closed snapshots were using',

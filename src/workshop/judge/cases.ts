@@ -1,7 +1,7 @@
 // Builders for workshop test cases, each a property of the store plus runs that could violate it.
 
 import type { Case, Failure, Program } from '../../kit/runner/harness.ts';
-import { executeRun, type Fault, type Rules } from './execute-run.ts';
+import { executeRun, type Fault, type Rules, type RunOptions } from './execute-run.ts';
 import type { Call, Lifetime, Run, SurvivalPolicy } from './lives.ts';
 import { Recorder } from './recorder.ts';
 import { ARGUMENTS, OPERATIONS, type Pass, shortened } from './shorten.ts';
@@ -21,14 +21,8 @@ export function holds(
   runs: (program: Program) => Iterable<Run>,
 ): RunsCase {
   const judge = (program: Program, all: Iterable<Run>): Failure | undefined => {
-    const explored = new Set<string>();
-    for (const run of all) {
-      const fault = executeRun(program, run, rules, { explored });
-      if (!fault) continue;
-      const isSame = (other: Fault) => formOf(other) === formOf(fault);
-      return failureOf(program, rules, { run, fault }, OPERATIONS, isSame);
-    }
-    return undefined;
+    const first = firstFault(program, rules, all, { explored: new Set() });
+    return first && failureOf(program, rules, first, OPERATIONS);
   };
   return {
     title,
@@ -40,23 +34,61 @@ export function holds(
 /** Builds a case from random runs. On failure, it also simplifies the keys and values. */
 export function holdsAtRandom(title: string, rules: Rules, runs: () => Iterable<Run>): Case {
   const judge = (program: Program): Failure | undefined => {
-    for (const run of runs()) {
-      const fault = executeRun(program, run, rules);
-      if (fault)
-        return failureOf(program, rules, { run, fault }, [...OPERATIONS, ...ARGUMENTS], () => true);
+    const first = firstFault(program, rules, runs());
+    return first && failureOf(program, rules, first, [...OPERATIONS, ...ARGUMENTS], () => true);
+  };
+  return { title, run: (_, program) => judge(program) };
+}
+
+/** A dimension in which runs grow, such as the number of tables. */
+export type Size = readonly [unit: string, countMax: number, runs: (count: number) => Run[]];
+
+/** Builds a case from runs of the largest sizes. On failure, it finds the size where they break. */
+export function holdsAtSize(title: string, rules: Rules, sizes: readonly Size[]): Case {
+  const judge = (program: Program): Failure | undefined => {
+    for (const [unit, countMax, runs] of sizes) {
+      let first = firstFault(program, rules, runs(countMax));
+      if (!first) continue;
+      let [passes, fails] = [0, countMax];
+      while (passes + 1 < fails) {
+        const count = Math.min(2 * passes + 1, (passes + fails) >> 1); // small runs are faster
+        const smaller = firstFault(program, rules, runs(count));
+        if (smaller) [first, fails] = [smaller, count];
+        else passes = count;
+      }
+      if (fails <= 20) return failureOf(program, rules, first, OPERATIONS);
+      // A long run needs most of its calls, so its size explains more than shortening would.
+      const failure = failureOf(program, rules, first, []);
+      const limit = `The test fails with ${fails.toLocaleString('en-US')} ${unit}`;
+      return { ...failure, message: `${failure.message} ${limit}, but passes with one fewer.` };
     }
     return undefined;
   };
   return { title, run: (_, program) => judge(program) };
 }
 
+type FailedRun = { readonly run: Run; readonly fault: Fault };
+
+function firstFault(
+  program: Program,
+  rules: Rules,
+  runs: Iterable<Run>,
+  options?: RunOptions,
+): FailedRun | undefined {
+  for (const run of runs) {
+    const fault = executeRun(program, run, rules, options);
+    if (fault) return { run, fault };
+  }
+  return undefined;
+}
+
 /** Shrinks a failing run to one whose fault satisfies `accepts`, and records it. */
 function failureOf(
   program: Program,
   rules: Rules,
-  first: { readonly run: Run; readonly fault: Fault },
+  first: FailedRun,
   passes: readonly Pass[],
-  accepts: (fault: Fault) => boolean,
+  accepts = (fault: Fault): boolean => formOf(fault) === formOf(first.fault),
 ): Failure {
   let isSlow = first.fault.isEndless; // interrupting a loop costs as much as thousands of runs
   const shortest = shortened(first.run, passes, (shorter) => {
@@ -125,6 +157,14 @@ export function* cutEverywhere(
   for (const [prefix, atChange] of cutPoints(program, rules, [whole], later))
     for (const luck of POLICIES_LATER)
       yield [whole, { calls: prefix, ending: cut(atChange, luck) }, { calls: [] }];
+}
+
+/** Returns runs that cut the power at a few points of the last call. Use it for a long run. */
+export function cutInLast(calls: readonly Call[]): Run[] {
+  return [0, 2, 3, 5, 8, 13].map((atChange, at) => [
+    { calls, ending: { do: 'cut', atChange, luck: POLICIES[at] as SurvivalPolicy } },
+    { calls: [] },
+  ]);
 }
 
 /**

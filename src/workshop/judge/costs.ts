@@ -13,7 +13,7 @@ import { type Call, callText, compact } from './lives.ts';
 import { ReaderStore } from './reader-store.ts';
 
 export interface Cost {
-  /** The operation to measure, after running `before`. The program restarts before a read. */
+  /** The operation to measure after `before`. A read, or a `size` with `warm`, restarts first. */
   readonly call: Call | 'open' | 'size';
   /** Counts bytes appended instead of bytes read. */
   readonly writes?: true;
@@ -53,11 +53,15 @@ export function measured(program: Program, cost: Cost): number {
   return cost.writes ? written : reads.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
-function excessSize({ disk, store }: Meter, { before, bytesMax }: Cost): string | undefined {
+function excessSize(meter: Meter, cost: Cost): string | undefined {
+  const { before, bytesMax, warm } = cost;
+  if (warm) meter.traffic(cost);
+  const { disk, store } = meter;
   let compactions = before.at(-1)?.do === 'compact' ? disk.namesNow.length : 0;
   while (disk.usedBytes > bytesMax && compactions-- > 0) store.call(compact);
   if (disk.usedBytes <= bytesMax) return undefined;
-  return `the files occupy ${count(disk.usedBytes)} bytes. The limit is ${count(bytesMax)}`;
+  const later = warm ? `a restart, ${countsText([warm].flat())}, ` : '';
+  return `${later}the files occupy ${count(disk.usedBytes)} bytes. The limit is ${count(bytesMax)}`;
 }
 
 function excessTraffic(meter: Meter, cost: Cost): string | undefined {

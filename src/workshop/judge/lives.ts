@@ -71,3 +71,7 @@ export const begin = (as: string): Call => ({ do: 'begin', as });
 export const commit = (name: string): Call => ({ do: 'commit', on: name });
 /** Directs a call to the named snapshot or transaction. */
 export const on = (name: string, call: Call): Call => ({ ...call, on: name }) as Call;
+
+export function times<T>(count: number, make: (index: number) => T): T[] {
+  return Array.from({ length: count }, (_, index) => make(index));
+}

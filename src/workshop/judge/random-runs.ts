@@ -17,6 +17,7 @@ import {
   on,
   put,
   type Run,
+  times,
 } from './lives.ts';
 
 /** The operations, strings and faults that the runs may contain. */
@@ -149,7 +150,7 @@ class RunGenerator {
   }
 
   /**
-   * Generates a short transaction that races with one or two writes. A long transaction has so many
+   * Generates a short transaction that races with one or two commits. A long transaction has so many
    * conflicts that it aborts even if the store overlooks one.
    */
   #race(): Call[] {
@@ -160,7 +161,8 @@ class RunGenerator {
     const rivals = times(random.between(1, 2), () => {
       if (random.chance(1, 2)) return [write()];
       const rival = `t${++this.#started.begin}`;
-      return [begin(rival), on(rival, write()), commit(rival)];
+      const writes = times(random.between(1, 4), () => on(rival, write()));
+      return [begin(rival), ...writes, commit(rival)];
     });
     const groups = times(random.between(1, 3), () => [on(name, read())]);
     for (const group of [[on(name, write())], ...rivals])
@@ -222,8 +224,4 @@ const WRITERS: ReadonlySet<Call['do']> = new Set(['put', 'delete', 'commit', 'fl
 function withReversedScan(call: Call): Call[] {
   if (call.do !== 'scan' || !call.from || !call.to || call.from === call.to) return [call];
   return [call, { ...call, from: call.to, to: call.from }];
-}
-
-function times<T>(count: number, make: (index: number) => T): T[] {
-  return Array.from({ length: count }, (_, index) => make(index));
 }

@@ -1,4 +1,4 @@
-// The bit rot test, which flips each bit of the files in turn. The store may lose data or fail to
+// The bit rot test, which flips the bits of the files in turn. The store may lose data or fail to
 // open, but must never return a value that was not written.
 
 import { FaultyFiles, tracedFiles } from '../../kit/engine.ts';
@@ -17,7 +17,8 @@ interface Place {
   readonly bit: number;
 }
 
-export function damaged(title: string, calls: readonly Call[]): RunsCase {
+/** Builds a case that flips one bit in `strideMin`. */
+export function damaged(title: string, calls: readonly Call[], strideMin = 1): RunsCase {
   const judge = (program: Program, stride: number): Failure | undefined => {
     program.reseed();
     const disk = new FaultyFiles();
@@ -34,9 +35,9 @@ export function damaged(title: string, calls: readonly Call[]): RunsCase {
   };
   return {
     title,
-    run: (_, program) => judge(program, 1),
+    run: (_, program) => judge(program, strideMin),
     // Every seventh bit still reaches every byte, and varies the position within the byte.
-    runBriefly: (_, program) => judge(program, 7),
+    runBriefly: (_, program) => judge(program, Math.max(7, strideMin)),
   };
 }
 

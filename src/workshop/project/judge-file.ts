@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileText } from '../../kit/engine.ts';
 import { captionOf, captionText } from '../../kit/play/caption.ts';
 import { codeVerdict } from '../../kit/runner/code-verdict.ts';
 import type {
@@ -38,7 +39,13 @@ export async function judgeFile(
   // An async method fails its case. As in a browser, its rejected promise must not end the process.
   process.on('unhandledRejection', () => {});
   const file = `${PROJECTS[kind].source}.ts`;
-  const code = readFileSync(join(folder, file), 'utf8');
+  let code: string;
+  try {
+    code = fileText(readFileSync(join(folder, file)), { name: file });
+  } catch (error) {
+    console.log(`${(error as Error).message}.`);
+    return false;
+  }
   const report = await reportOf(code, harnessOf(step), file);
   const failed = report.cases.find(({ run, replay }) => run ?? replay);
   if (failed) console.log(`\n${describeFailure(failed, code)}`);

@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { nodeFiles } from '../../../engine/node.ts';
+import { fileText } from '../../kit/engine.ts';
 import { describeEvent } from '../../kit/events/describe.ts';
 import { captionText } from '../../kit/play/caption.ts';
 import type { RecordedRun } from '../../kit/runner/recorded-run.ts';
@@ -30,7 +31,7 @@ export function supportTypeScript(): void {
   registerHooks({
     load(url, context, nextLoad) {
       if (!url.endsWith('.ts')) return nextLoad(url, context);
-      const read = toJavaScript(readFileSync(new URL(url), 'utf8'));
+      const read = toJavaScript(fileText(readFileSync(new URL(url)), { name: url }));
       if ('message' in read) throw new Error(`${read.message} (${url}:${read.line})`);
       return { format: 'module', source: read.code, shortCircuit: true };
     },
