@@ -83,6 +83,24 @@ describe('a storage project in Node', () => {
   });
 });
 
+describe('a storage project that Windows PowerShell has saved', () => {
+  const saved = (source: Uint8Array) =>
+    unpacked(zipSync({ ...unzipSync(zip), 'saved/store.ts': source }));
+  const utf16 = saved(Buffer.from(`\ufeff${CODE.replaceAll('\n', '\r\n')}`, 'utf16le'));
+  const unmarked = saved(Buffer.from(CODE, 'utf16le'));
+
+  test('test.js and main.js read UTF-16 with CRLF', { tags: 'extended' }, () => {
+    expect(utf16('test.js', '1').stdout).toMatch(/Step 1: All \d+ cases pass\./);
+    expect(utf16('main.js', 'put', 'ada', '5')).toEqual({ stdout: '', stderr: '', status: 0 });
+  });
+
+  test('test.js explains a file that it cannot decode', { tags: 'extended' }, () => {
+    const { stdout, ...rest } = unmarked('test.js');
+    expect(stdout).toMatch(/store\.ts, line 1: .*save the file as UTF-8\.\n$/);
+    expect(rest).toEqual({ stderr: '', status: 1 });
+  });
+});
+
 test('the bundled types match the engine’s', () => {
   const files: Files = new FaultyFiles();
   files.create('log').append(strToU8('bytes'));
@@ -116,6 +134,11 @@ describe('importing a project', () => {
     ],
     ['a legacy encoding', new File([Buffer.from('// é\n', 'latin1')], 'a.ts'), /line 1.*as UTF-8/],
     ['unmarked UTF-16', new File([Buffer.from(CODE, 'utf16le')], 'a.ts'), /NUL.*as UTF-8/],
+    [
+      'a picture named as code',
+      new File([Buffer.from('89504e470d0a1a0a00', 'hex')], 'a.ts'),
+      /UTF-8/,
+    ],
     ['a huge program', new File(['x'.repeat(100_001)], 'huge.js'), /is too large/],
   ])('%s is rejected with an explanation and changes nothing', async (_, file, message) => {
     const loaded = await codeIn('storage', file);
