@@ -91,7 +91,7 @@ export const oneFile: readonly Check[] = [
     ),
   },
   { since: 3, ...damaged('a corrupt byte never produces a wrong value', CLOSE) },
-  { since: 3, ...damaged('a corrupt byte is detected anywhere in a long log', SPREAD, 3_001) },
+  { since: 3, ...damaged('long corrupt logs give no wrong values', SPREAD, 3_001) },
   {
     since: 4,
     ...holds('an acknowledged put survives a power cut', SYNCED, (program) =>

@@ -2,15 +2,15 @@
 // finished store, and an earlier step omits the calls that it lacks.
 
 import { cutInLast, type Size, straight } from '../judge/cases.ts';
-import type { Call, Ending, Run } from '../judge/lives.ts';
-import { compact, get, on, put, remove, times } from '../judge/lives.ts';
-import { flush, many, numbered, scan } from './tables.ts';
+import { type Call, compact, get, on, put, type Run, remove, times } from '../judge/lives.ts';
+import { deletes, flush, many, numbered, scan } from './tables.ts';
 import { TRANSACTION_SIZES } from './transactions.ts';
 import { close, snapshot } from './whole.ts';
 
+const EXIT = { do: 'exit' } as const;
+const CUT = { do: 'cut', atChange: 0, luck: 'worst' } as const;
 const ADA = [put('ada', '5'), snapshot('snap')];
 const writes = (count: number) => times(count, (n) => put('bo', `${n}`));
-const deletes = (count: number) => times(count, (n) => remove(numbered(n)));
 /** Each table adds a key. The newer tables delete every third key, back to the first table. */
 const tables = (count: number) =>
   times(count, (n) => [remove(`${(count - 1 - n) * 3}`), put(`${n}`, 'x'), flush]).flat();
@@ -23,6 +23,7 @@ const snapshots = (count: number) => [
 ];
 
 const seen = (...calls: Call[]) => [...calls, get('ada'), scan(), on('snap', scan())];
+/** Scans seven eighths of the keys, so that the range ends before the last block. */
 const most = (count: number) => scan('b', numbered(count - (count >> 3)));
 const CHANGES = [snapshot('snap'), ...['1', '2'].flatMap((n) => [put(numbered(0), n), flush])];
 const alike = (count: number, length: number) =>
@@ -30,8 +31,7 @@ const alike = (count: number, length: number) =>
 
 export function sizesOf(step: number, methods: readonly string[]): Size[] {
   const isKnown = (call: Call) => methods.includes('on' in call ? 'snapshot' : call.do);
-  const ending: Ending =
-    step < 4 || step === 9 ? { do: 'exit' } : { do: 'cut', atChange: 0, luck: 'worst' };
+  const ending = step < 4 || step === 9 ? EXIT : CUT;
   /** Reopens the store after each list of calls. */
   const lives = (...lists: Call[][]): Run[] => {
     const known = lists.map((calls) => calls.filter(isKnown)).filter(({ length }) => length > 0);

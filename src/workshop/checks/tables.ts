@@ -22,6 +22,7 @@ export const numbered = (number: number) => `user-${String(number).padStart(5, '
 /** Returns puts for `count` keys, each with a 40-character value. */
 export const many = (count: number, salt = ''): Call[] =>
   times(count, (n) => put(numbered((n * 7919) % count), `${salt}${n}`.padEnd(40, '.')));
+export const deletes = (count: number): Call[] => times(count, (n) => remove(numbered(n)));
 
 const LARGE = [...many(1_500), flush];
 const LONG_VALUES = [...many(300, 'x'.repeat(200)), flush, put('ada', '5'), flush];
@@ -72,10 +73,7 @@ export const tables: readonly Check[] = [
     since: 6,
     ...damaged('a corrupt byte in a table never produces a wrong value', [...CLOSE, flush]),
   },
-  {
-    since: 6,
-    ...damaged('a corrupt byte is detected in a large table', [...SPREAD, flush], 3_001),
-  },
+  { since: 6, ...damaged('large corrupt tables give no wrong values', [...SPREAD, flush], 3_001) },
   {
     since: 6,
     ...holds('a power cut during a flush loses nothing', SORTED, (program) =>

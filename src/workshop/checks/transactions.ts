@@ -5,7 +5,7 @@ import { costsAtMost } from '../judge/costs.ts';
 import type { Call, Run } from '../judge/lives.ts';
 import { begin, commit, compact, get, on, put, remove, times } from '../judge/lives.ts';
 import type { Check } from './check.ts';
-import { flush, many, numbered, SORTED, scan } from './tables.ts';
+import { deletes, flush, many, numbered, SORTED, scan } from './tables.ts';
 
 /** Two transactions both read, then both write, then both commit. */
 const together = (read: Call, one: Call, two: Call): Call[] => [
@@ -153,7 +153,7 @@ export const transactions: readonly Check[] = [
         call: 'size' as const,
         before: [
           ...[...many(100), flush, begin('t'), on('t', get('ada')), ...calls, commit('t')],
-          ...times(100, (n) => remove(numbered(n))),
+          ...deletes(100),
           ...[flush, compact, compact, put('bo', '1'), flush, compact, compact, compact],
         ],
         bytesMax: 3_000,

@@ -103,9 +103,7 @@ function failureOf(
   return { message, run: recorder.entries, ...(line !== undefined && { line }) };
 }
 
-/**
- * Removes keys and values from a failure message, to check that a shorter run fails the same way.
- */
+/** Removes keys and values from a failure message, so that failures of two runs can be compared. */
 function formOf({ message }: Fault): string {
   return message.replaceAll(/"(?:[^"\\]|\\.)*"(?:… \([\d,]+ characters\))?/g, 'text');
 }

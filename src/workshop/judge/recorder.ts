@@ -44,8 +44,8 @@ export class Recorder {
   /** Records an event with the line of the reader's code that is executing. */
   readonly trace = (event: RunEntry['event']): void => {
     if (this.entries.length >= EVENTS_MAX) return;
-    const isLong = this.entries.length > EVENTS_MAX / 10;
-    if (event.type === 'file.read' && (isLong || ++this.#readsInCall > READS_PER_CALL_MAX)) return;
+    const readsMax = this.entries.length < EVENTS_MAX / 10 ? READS_PER_CALL_MAX : 0;
+    if (event.type === 'file.read' && ++this.#readsInCall > readsMax) return;
     const line = this.#program.line();
     this.entries.push({ event, ...(line !== undefined && { line }) });
   };

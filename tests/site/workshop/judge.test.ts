@@ -1,8 +1,9 @@
 // Tests how the storage workshop's judge reports failures: shrinking, console output and repeats.
 
 import { expect, test } from 'vitest';
+import { sizeBugsOf } from '../../../mutants/storage-workshop/size-bugs.ts';
 import type { CaseResult } from '../../../src/kit/runner/harness.ts';
-import { harnessOf } from '../../../src/workshop/checks/harness.ts';
+import { harnessOf, STEPS } from '../../../src/workshop/checks/harness.ts';
 import { reportOf } from '../chapters/answers/table.ts';
 import { changed, solutionOf } from './answers/solution.ts';
 
@@ -42,6 +43,30 @@ test('a random failure shrinks to the calls and arguments that matter', async ()
     'compact()',
     'get("a")',
   ]);
+});
+
+const withBug = (step: number, name: string) =>
+  sizeBugsOf(step, solutionOf(step)).find((bug) => bug.name === `size: ${name}`)?.code ?? '';
+
+test('a missed conflict with a large commit shrinks to two keys', {
+  tags: 'extended',
+}, async () => {
+  const code = withBug(12, 'records the first key of a commit');
+  const [result] = await resultsOf(12, /long histories/, code);
+  expect(result?.message).toMatch(/^t1\.commit\(\) returns true, although t1 read "b".*false\.$/);
+  expect(transcriptOf(result).filter((call) => call.startsWith('t.put'))).toHaveLength(2);
+});
+
+test('a failure that needs a long run names its size', { tags: 'extended' }, async () => {
+  const [result] = await resultsOf(4, /long histories/, withBug(4, 'reads the last 100 logs'));
+  expect(result?.message).toContain('fails with 101 restarts, but passes with one fewer.');
+  const appends = result?.run?.filter(({ event }) => event.type === 'file.append');
+  expect(appends).toHaveLength(101); // reads have not displaced any write from the replay
+});
+
+test('every size bug still applies to its solution', () => {
+  for (let step = 1; step <= STEPS; step++)
+    expect(sizeBugsOf(step, solutionOf(step))).not.toEqual([]);
 });
 
 test('the replay has the console output of the failing run only, with its lines', async () => {

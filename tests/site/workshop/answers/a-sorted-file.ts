@@ -83,7 +83,7 @@ export const aSortedFile: StepAnswers = {
     'as before': [solutionOf(5), 'The store that open returns has no method flush.'],
     'flush does nothing': [
       changed(solutionOf(5), ['get(key', 'flush() {}\n  get(key']),
-      'After 300 × put, 1 × flush, the files occupy 65,700 bytes. The limit is 20,000: delete the old log once',
+      /After 150 × put, a restart, 150 × put, 1 × flush, the files occupy [\d,]+ bytes\. The limit is 20,000: delete all old logs once/,
     ],
     'the log is deleted before the table is durable': [
       changed(
