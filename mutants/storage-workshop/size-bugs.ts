@@ -43,6 +43,17 @@ const BUGS: Readonly<Record<number, Bugs>> = {
     'compares the first 100 characters of keys': [
       ['k === key', 'k.slice(0, 100) === key.slice(0, 100)'],
     ],
+    'splits characters between pieces of 4,096 bytes': [
+      [
+        'new TextDecoder().decode(bytes.subarray(from, to))',
+        `{
+         let text = '';
+         for (let at = from; at < to; at += 4096)
+           text += new TextDecoder().decode(bytes.subarray(at, Math.min(to, at + 4096)));
+         return text;
+       }`,
+      ],
+    ],
     'decodes the first 256 records': [
       ['decode(read(this.log))', 'decode(read(this.log)).take(256)'],
     ],
@@ -61,6 +72,14 @@ const BUGS: Readonly<Record<number, Bugs>> = {
   },
   4: {
     ...limited('reads the last N logs', (n) => [['names.map(', `names.slice(-${n}).map(`]]),
+    'stops reading at the fourth torn log': [
+      [
+        'for (const log of this.logs)',
+        `const isTorn = (log) => unframe(read(log)).reduce((sum, { length }) => sum + length + 8, 0) < log.size;
+       let torn = 0;
+       for (const log of this.logs) if ((torn += Number(isTorn(log))) < 4)`,
+      ],
+    ],
     'pads file numbers to two digits': [['padStart(6', 'padStart(2']],
     'syncs the first 4,096 bytes of a log': [['log.sync();', 'if (log.size < 4096) log.sync();']],
     'syncs the names of the first 8 logs': [
@@ -205,6 +224,16 @@ const BUGS: Readonly<Record<number, Bugs>> = {
     ...limited('checks the first N commits', (n) => [[HISTORY, `${HISTORY}.slice(0, ${n})`]]),
     'aborts after 100 unrelated commits': [
       ['if (written.some', 'if (written.length > 100 || written.some'],
+    ],
+    'has one-byte commit numbers': [['= store.commits.length', '= store.commits.length & 0xff']],
+    'forgets its commits at the fifth table': [
+      [
+        'replace(tables: Table[]) {',
+        'replace(tables: Table[]) { if (tables.length === 5) this.commits.fill([]);',
+      ],
+    ],
+    'records the first 32 characters of a key': [
+      ['([key]) => key))', '([key]) => key.slice(0, 32)))'],
     ],
     'validates the first read': [[READS, 'this.looked.slice(0, 1).some(']],
     ...limited('validates the last N reads', (n) => [[READS, `this.looked.slice(-${n}).some(`]]),

@@ -7,8 +7,9 @@ import { deletes, flush, many, numbered, scan } from './tables.ts';
 import { TRANSACTION_SIZES } from './transactions.ts';
 import { close, snapshot } from './whole.ts';
 
-const EXIT = { do: 'exit' } as const;
 const CUT = { do: 'cut', atChange: 0, luck: 'worst' } as const;
+const TEAR = { do: 'cut', atChange: 2, luck: 'end' } as const;
+const torn = (n: number) => ({ calls: [put(`${n}`, 'x'), put('bo', `${n}`)], ending: TEAR });
 const ADA = [put('ada', '5'), snapshot('snap')];
 const writes = (count: number) => times(count, (n) => put('bo', `${n}`));
 /** Each table adds a key. The newer tables delete every third key, back to the first table. */
@@ -27,11 +28,11 @@ const seen = (...calls: Call[]) => [...calls, get('ada'), scan(), on('snap', sca
 const most = (count: number) => scan('b', numbered(count - (count >> 3)));
 const CHANGES = [snapshot('snap'), ...['1', '2'].flatMap((n) => [put(numbered(0), n), flush])];
 const alike = (count: number, length: number) =>
-  times(count, (n) => put(n.toString(36).padStart(length, 'k'), `${n}`));
+  times(count, (n) => put(n.toString(36).padStart(length, 'key三'), `${n}`));
 
 export function sizesOf(step: number, methods: readonly string[]): Size[] {
   const isKnown = (call: Call) => methods.includes('on' in call ? 'snapshot' : call.do);
-  const ending = step < 4 || step === 9 ? EXIT : CUT;
+  const ending = step < 4 || step === 9 ? ({ do: 'exit' } as const) : CUT;
   /** Reopens the store after each list of calls. */
   const lives = (...lists: Call[][]): Run[] => {
     const known = lists.map((calls) => calls.filter(isKnown)).filter(({ length }) => length > 0);
@@ -44,6 +45,7 @@ export function sizesOf(step: number, methods: readonly string[]): Size[] {
     [1, 'restarts', 110, (n) => lives(ADA, ...writes(n - 1).map((call) => [call]))],
     [1, 'keys', keysMax, (n) => lives(seen(...many(n), most(n), ...CHANGES), [compact])],
     [2, 'characters in a key', 70_000, (n) => lives(alike(2, n))],
+    [4, 'power cuts', 20, (n) => [[...times(n, torn), { calls: [] }]]],
     [5, 'characters in a key', 300, (n) => lives([...alike(36, n).reverse(), flush])],
     [6, 'tables', 110, (n) => lives([...tables(n), scan()], seen(...ADA, compact))],
     [6, 'keys in a flush', 40, (n) => cutInLast([...many(n), flush])],

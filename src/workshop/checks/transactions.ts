@@ -32,6 +32,7 @@ const RACES: readonly Run[] = [get('b'), scan('b'), scan('b', 'd')].flatMap((rea
 const inside = (name: string, ...calls: Call[]) => calls.map((call) => on(name, call));
 const committed = (calls: Call[]) => [begin('t'), ...inside('t', ...calls), commit('t')];
 const write = (key: string) => put(key, '1');
+const padded = (length: number) => 'k'.repeat(length);
 const range = (key: string) => scan(key, `${key}!`);
 /** Another client makes these calls while a transaction that has read "b" is open. */
 const raced = (calls: Call[]) => straight(put('b', '0'), ...race(get('b'), ...calls));
@@ -54,18 +55,21 @@ function rivals(count: number): Call[] {
   return [...begins, ...all.flatMap(([name, key]) => [on(name, put(key, name)), commit(name)])];
 }
 
+const ON_DUTY = [put('ada', 'on duty'), put('bo', 'on duty')];
+const ACCOUNTS = [put('ada', '100'), put('bo', '0')];
+const TRANSFER = committed([get('ada'), put('ada', '60'), put('bo', '40')]);
+
 export const TRANSACTION_SIZES: readonly Size[] = [
   ['reads in a transaction', 300, (n) => among(n, get, range).map(overtaken)],
   ['writes by other clients', 300, (n) => among(n, write, remove).map(raced)],
   ['writes in another commit', 300, (n) => among(n, write, remove).map(committed).map(raced)],
   ['open transactions', 300, (n) => [straight(...rivals(n))]],
+  ['commits', 300, (n) => [straight(...times(n, () => TRANSFER).flat())]],
+  ['flushes', 20, (n) => [raced([write('b'), ...times(n, () => [write('c'), flush]).flat()])]],
+  ['characters in a key', 300, (n) => [straight(...race(get(padded(n)), write(padded(n))))]],
   ['keys in a scan', 300, (n) => [straight(...many(n), ...race(scan(), write(numbered(n - 1))))]],
   ['writes in a commit', 300, (n) => cutInLast(committed([...many(n), scan()]))],
 ];
-
-const ON_DUTY = [put('ada', 'on duty'), put('bo', 'on duty')];
-const ACCOUNTS = [put('ada', '100'), put('bo', '0')];
-const TRANSFER = committed([get('ada'), put('ada', '60'), put('bo', '40')]);
 
 export const transactions: readonly Check[] = [
   {
@@ -125,10 +129,7 @@ export const transactions: readonly Check[] = [
     since: 12,
     ...holds('a transaction without conflicts commits', SORTED, () => [
       raced([write('cy')]),
-      straight(
-        ...[put('ada', '5'), begin('t1'), on('t1', get('ada')), flush, on('t1', put('ada', '6'))],
-        ...[commit('t1'), ...committed([get('ada'), put('ada', '7')])],
-      ),
+      raced([flush, compact]),
     ]),
   },
   {

@@ -27,6 +27,7 @@ const MERGES = times(4, () => [compact, scan()]).flat();
 
 const ROUNDS = 20;
 const NAMES = times(20, (n) => `snap${n}`);
+const longKey = (round: number, n: number) => `gone ${round} ${n}`.padEnd(100, '.');
 /** Writes one table per round, then deletes all of the long values. */
 const GONE: readonly Call[] = [
   ...times(ROUNDS, (round) => [
@@ -37,9 +38,6 @@ const GONE: readonly Call[] = [
   ...times(ROUNDS * 10, (n) => remove(longKey(Math.floor(n / 10), n % 10))),
   flush,
 ];
-function longKey(round: number, n: number): string {
-  return `gone ${round} ${n}`.padEnd(100, '.');
-}
 /** Enough compactions to merge all tables two at a time. */
 const compactAll: readonly Call[] = times(ROUNDS + 5, () => compact);
 

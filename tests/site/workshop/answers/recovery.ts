@@ -143,8 +143,8 @@ export const recovery: StepAnswers = {
     ],
     'numbers that are sorted as text': [
       changed(SOLUTION, [".padStart(6, '0')", '']),
-      'After a restart, get("ada") returns "10", an old value. It should be "11".',
-      'survives a restart',
+      /get\("bo"\) returns "\d+", an old value\./,
+      'long histories',
     ],
     'a sync of the directory alone': [
       changed(
