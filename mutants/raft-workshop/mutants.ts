@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { type Bug, type BugEdits, type Edit, STEP_OF_BUG } from './bugs.ts';
 import { REFERENCE_BUGS } from './reference-bugs.ts';
 import { ROLES_BUGS } from './roles-bugs.ts';
+import { SIZE_BUGS } from './size-bugs.ts';
 import { TICKS_BUGS } from './ticks-bugs.ts';
 
 export interface Implementation {
@@ -53,9 +54,23 @@ export function bugsOf({ bugs }: Implementation): Bug[] {
 export function mutantOf({ name, code, bugs }: Implementation, bug: Bug): string {
   const edits = bugs[bug];
   if (edits === undefined) throw new Error(`${name} has no mutant "${bug}"`);
-  return edits.reduce((text: string, [find, replace]: Edit) => {
+  return edited(code, edits, `${name}, "${bug}"`);
+}
+
+/** Returns the mutants of size-bugs.ts, one for each bug and each of its steps. */
+export function sizeMutants(): { name: string; step: number; code: string }[] {
+  return SIZE_BUGS.flatMap(([name, steps, edits]) =>
+    steps.map((step) => {
+      const code = edited(solutionOf(step), edits, `step ${step}, "${name}"`);
+      return { name, step, code };
+    }),
+  );
+}
+
+function edited(code: string, edits: readonly Edit[], label: string): string {
+  return edits.reduce((text, [find, replace]) => {
     const parts = text.split(find);
     if (parts.length === 2) return parts.join(replace);
-    throw new Error(`${name}, "${bug}": ${parts.length - 1} matches for ${JSON.stringify(find)}`);
+    throw new Error(`${label}: ${parts.length - 1} matches for ${JSON.stringify(find)}`);
   }, code);
 }

@@ -14,7 +14,7 @@ import { FIRST_CLIENT, type Message } from '../sim/events.ts';
 import type { Move } from '../sim/moves.ts';
 import type { Call } from '../solutions/api.ts';
 import type { TestRun } from './test-run.ts';
-import { Workload } from './workload.ts';
+import { MANY, Workload } from './workload.ts';
 
 /** Enough ticks of 10 ms for the longest election timeout. */
 const FIRES_MAX = 100;
@@ -59,11 +59,11 @@ export class Director {
   fragile: Servers = [];
   /** The messages that arrive only if they are released. */
   held: Message[] = [];
+  /** The clients to whose current call a server has responded. */
+  readonly answered = new Set<number>();
   /** The messages between servers that are neither delivered nor held, oldest first. */
   #fresh: Message[] = [];
   #toClients: Message[] = [];
-  /** The clients to whose current call a server has responded. */
-  readonly #answered = new Set<number>();
   /** When each server last heard from the leader. */
   readonly #heardMs = new Map<number, number>();
   /** The servers that have sent nothing since they last received a message. */
@@ -82,7 +82,7 @@ export class Director {
       const { message } = event;
       this.#silent.delete(event.node);
       (message.kind === 'peer' ? this.#fresh : this.#toClients).push(message);
-      if (message.kind === 'response') this.#answered.add(message.to);
+      if (message.kind === 'response') this.answered.add(message.to);
       if (this.fragile.includes(event.node)) scheduler.crashBeforeNextSave(event.node);
     });
   }
@@ -202,13 +202,20 @@ export class Director {
       this.prompt(leader);
   }
 
+  /** Replicates until `isDone` holds and the followers have applied everything, at any pace. */
+  catchUp(leader: number, followers: Servers, isDone = (): boolean => true): void {
+    const lags = (id: number) => [...this.run.applied.values()].at(-1)?.has(id) === false;
+    for (let beat = 0; beat < 3 * MANY && (!isDone() || followers.some(lags)); beat++)
+      this.replicate(leader, followers);
+  }
+
   // Clients
 
   /** An idle client sends a call to the server. Returns the client. */
   ask(node: number, call: Call): number | undefined {
     let client = this.firstClient;
     while (this.run.pending.has(client)) client++;
-    if (!this.hasClients || client >= FIRST_CLIENT + CLIENTS_MAX) return undefined;
+    if (!this.hasClients || client >= this.firstClient + CLIENTS_MAX) return undefined;
     this.run.scheduler.apply({ do: 'call', node: client, call });
     this.retry(client, node);
     return client;
@@ -217,7 +224,7 @@ export class Director {
   /** A waiting client sends its call to the server. */
   retry(client: number, node: number): void {
     const { scheduler } = this.run;
-    this.#answered.delete(client);
+    this.answered.delete(client);
     if (!scheduler.apply({ do: 'request', node: client, to: node })) return;
     const { inFlight, messageCount } = scheduler.cluster;
     this.#deliver(inFlight.get(messageCount - 1) as Message);
@@ -226,7 +233,7 @@ export class Director {
   /** Replicates a call to `followers`, and stops as soon as the leader has responded. */
   commit(leader: number, followers: Servers, call = this.workload.write()): void {
     const client = this.ask(leader, call);
-    if (client !== undefined) this.replicate(leader, followers, () => this.#answered.has(client));
+    if (client !== undefined) this.replicate(leader, followers, () => this.answered.has(client));
   }
 
   /**

@@ -16,6 +16,9 @@ import { causeView, shrunkView, stalledView, type View } from './shrink/view.ts'
 
 /** A shorter gap in a replay has only the routine messages of other servers. */
 const GAP_MESSAGES_MIN = 8;
+/** If shrinking leaves more messages or clients than this, the replay is an excerpt. */
+const SHRUNK_MESSAGES_MAX = 100;
+const SHRUNK_CLIENTS_MAX = 5;
 
 type ReplayedFailure = Failure & { readonly replay: Replay };
 
@@ -46,8 +49,20 @@ function safetyFailure(program: Program, run: Run): ReplayedFailure | undefined 
   if (!violation) return undefined;
   story.findLines(story.events);
   const explanation = withRestarts(story, explain(story, violation));
-  const needed = new Set(neededEvents(violation, explanation));
-  return assemble(story, shrunkView(story, needed), violation, explanation);
+  const needed = neededEvents(violation, explanation);
+  const [messages, clients] = [story.all('receive').length, story.cluster.clients.size];
+  if (messages <= SHRUNK_MESSAGES_MAX && clients <= SHRUNK_CLIENTS_MAX)
+    return assemble(story, shrunkView(story, new Set(needed)), violation, explanation);
+  const view = causeView(story, 0, needed);
+  const size = `${messages.toLocaleString('en-US')} messages${clients > 1 ? ` and ${clients} clients` : ''}`;
+  const message = `The shortest failing run that was found has ${size}, so only a part is shown.`;
+  const notes = [
+    { event: view.events[0] as ClusterEvent, message },
+    ...explanation.notes,
+    ...gapNotes(story, view),
+  ];
+  const failure = assemble(story, view, violation, { ...explanation, notes });
+  return { ...failure, replay: { ...failure.replay, excerpt: message } };
 }
 
 /** Explains a violation that has its own message. The first `faultMoves` moves precede the ending. */

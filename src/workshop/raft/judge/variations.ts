@@ -4,6 +4,7 @@
 import type { Message } from '../sim/events.ts';
 import type { Director } from './director.ts';
 import { depose, improvise, overthrow } from './tactics.ts';
+import { MANY } from './workload.ts';
 
 export type Variation = (director: Director) => void;
 
@@ -155,7 +156,12 @@ export const longHistory: Variation = (director) => {
   const count = run.random.between(6, 9);
   const kind = run.random.pick(['term', 'put', 'get'] as const);
   if (kind === 'term' || !director.hasClients) {
-    for (let term = 0; term < count; term++) for (const node of run.ids) director.prompt(node);
+    // A few runs begin with far more failed elections, and a restart after each.
+    const isLong = run.scheduler.cluster.options.seed % 5 === 4;
+    for (let term = 0; term < (isLong ? MANY : count); term++) {
+      for (const node of run.ids) director.prompt(node);
+      if (isLong) director.restart(run.ids);
+    }
     director.hold();
     return;
   }

@@ -5,6 +5,8 @@ import type { Call } from '../solutions/api.ts';
 import type { TestRun } from './test-run.ts';
 
 export const ALL_KINDS: readonly Call['kind'][] = ['get', 'put', 'compareAndSet'];
+/** More than the usual round limits, 100 and 128. */
+export const MANY = 130;
 /** Few keys, so that calls conflict. */
 const KEYS = ['x', 'x', 'y'] as const;
 const LARGE_VALUE_LENGTH = 1000;

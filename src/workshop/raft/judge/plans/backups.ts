@@ -18,6 +18,7 @@ import { Workload } from '../workload.ts';
 
 const PRIMARY = 1;
 const BACKUP = 2;
+const SIZES = [3, 5, 4, 7, 6];
 
 function startClients(run: TestRun): void {
   run.scheduler.clients.targets = [PRIMARY];
@@ -97,14 +98,14 @@ function withBackups(sizes: readonly number[], faults: (run: TestRun) => void): 
 const backupsOf = (run: TestRun): number[] => run.shuffled(run.ids.slice(1));
 
 /** As many backups as possible stop, so the primary needs all the others, even if they lag. */
-export const stoppedBackups = withBackups([3, 5], (run) => {
+export const stoppedBackups = withBackups(SIZES, (run) => {
   const backups = backupsOf(run);
   run.scheduler.links.partition(backups.slice(-1));
   run.scheduler.advance(run.random.pick([0, 500]));
   for (const node of backups) stop(run, node);
 });
 
-export const primaryInMinority = withBackups([3, 5], (run) => {
+export const primaryInMinority = withBackups(SIZES, (run) => {
   degradeNetwork(run);
   run.scheduler.advance(run.random.pick([0, 300]));
   run.scheduler.links.partition([PRIMARY, ...backupsOf(run).slice(0, run.majority - 2)]);
@@ -112,7 +113,7 @@ export const primaryInMinority = withBackups([3, 5], (run) => {
 });
 
 /** With two servers, a majority is both, so this also tests a primary with one backup. */
-export function unreliableBackups(sizes: readonly number[]): TestPlan {
+export function unreliableBackups(sizes = SIZES): TestPlan {
   return withBackups(sizes, (run) => {
     degradeNetwork(run);
     if (run.random.chance(1, 2)) replayOldMessages(run);

@@ -1,6 +1,5 @@
 // Test plans for one server and its clients: steps 1 to 3.
 
-import { FIRST_CLIENT } from '../../sim/events.ts';
 import { HEALTHY } from '../../sim/links.ts';
 import { degradeNetwork, repeatedly } from '../faults.ts';
 import { expectCall, expectCallsToFinish, expectReads } from '../progress.ts';
@@ -90,26 +89,8 @@ export const lostMessages = lossy(({ scheduler }) => {
 export const outage = lossy(({ scheduler, random }) => {
   scheduler.advance(random.between(0, 300));
   scheduler.links.conditions = { ...HEALTHY, lossPercent: 100 };
-  scheduler.advance(3000);
+  scheduler.advance(random.pick([3000, 8000]));
 });
-
-/** Each response arrives again: after its call has finished, or else during the next call. */
-export function staleResponses(isDuringCall: boolean): TestPlan {
-  return {
-    sizes: [1],
-    options: readerClient,
-    faults(run) {
-      const { scheduler } = run;
-      const { keys, values } = dataOf(run);
-      scheduler.intercept = ({ kind }) => (kind === 'response' ? 'copy' : undefined);
-      expectCall(run, { kind: 'put', key: keys.x, value: values[0] ?? 'a' });
-      if (isDuringCall)
-        scheduler.clients.call(FIRST_CLIENT, { kind: 'get', key: keys.x }, run.leader);
-      for (const { id } of scheduler.held) scheduler.apply({ do: 'deliver', message: id });
-    },
-    ending: expectCallsToFinish,
-  };
-}
 
 /** The reader's clients run while messages are lost, duplicated and delayed. */
 export function repeatedRequests(clients: number): TestPlan {

@@ -129,7 +129,7 @@ export const rivalCandidates = directed((director, campaign, usesPreVote) => {
   director.deliver(director.except(b), [b]);
 });
 
-/** A candidate that reaches only a minority receives every vote twice. */
+/** A candidate that is one vote short of a majority receives every vote twice. */
 export const duplicateVotes = directed(
   (director, campaign) => {
     const [a, b, ...others] = director.except() as [number, number, ...number[]];
@@ -137,7 +137,7 @@ export const duplicateVotes = directed(
     const late = director.hold();
     campaign(a, others);
     director.duplicates = director.run.random.chance(3, 4);
-    director.roundTrip(a, others.slice(0, 1));
+    director.roundTrip(a, others.slice(0, director.run.majority - 2));
     director.duplicates = false;
     director.release(late);
     director.deliver(others, [b]);

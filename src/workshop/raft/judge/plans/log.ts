@@ -36,6 +36,9 @@ export function directed(
   };
 }
 
+/** For scripts with long logs, which would be slow in a larger cluster. */
+export const inThree = (script: Script): Directed => directed(script, { sizes: [3] });
+
 /** Sends a leader up to `countMax` writes, without delivering any of its messages. */
 function propose(director: Director, leader: number, countMax: number): void {
   for (let count = director.run.random.between(1, countMax); count > 0; count--)

@@ -3,10 +3,9 @@
 import { expectIdleCatchUp, expectService } from '../progress.ts';
 import { overthrow, warmUp } from '../tactics.ts';
 import type { TestPlan } from '../test-plan.ts';
-import { directed } from './log.ts';
+import { MANY } from '../workload.ts';
+import { directed, inThree } from './log.ts';
 
-/** More than the usual round limits, 100 and 128. */
-const LONG_LOG_ENTRIES = 130;
 /** Few enough to catch up in time at one entry per heartbeat. */
 const MISSED_ENTRIES_MAX = 25;
 
@@ -27,62 +26,33 @@ export const distantFollower: TestPlan = {
   },
 };
 
-/** The first requests of an idle client and of a busy one arrive again at the end of a long log. */
-export const longLog = directed(
-  (director, a) => {
-    const { workload, run } = director;
-    const followers = director.except(a);
-    director.keepsCopies = true;
-    director.commit(a, followers, workload.call('put', 'x'));
-    director.firstClient++;
-    director.commit(a, followers, workload.call('put', 'x'));
-    director.keepsCopies = false;
-    for (let count = 0; count < LONG_LOG_ENTRIES; count++) {
-      director.commit(a, followers);
-      director.talk(a, followers);
-    }
-    director.release(director.held.filter(({ kind }) => kind === 'request'));
-    director.replicate(a, followers);
-    director.restart(run.ids);
-  },
-  { sizes: [3] },
-);
-
 /** A leader that is cut off appends many retries, and campaigns before or after they are replaced. */
-export const longTail = directed(
-  (director, a, b, others) => {
-    const { workload, run } = director;
-    warmUp(director, a);
-    const client = director.ask(a, workload.write());
-    if (client === undefined || !director.elect(b, others)) return;
-    director.commit(b, others);
-    // If `b` has committed nothing, `a` may win, and a slow leader couldn't replicate its log in time.
-    if (run.pending.size > 1) return;
-    for (let count = 0; count < LONG_LOG_ENTRIES; count++) director.retry(client, a);
-    director.hold();
-    if (run.random.chance(1, 2)) director.commit(b, [a]);
-    overthrow(director, [a]);
-  },
-  { sizes: [3] },
-);
+export const longTail = inThree((director, a, b, others) => {
+  const { workload, run } = director;
+  warmUp(director, a);
+  const client = director.ask(a, workload.write());
+  if (client === undefined || !director.elect(b, others)) return;
+  director.commit(b, others);
+  // If `b` has committed nothing, `a` may win, and a slow leader couldn't replicate its log in time.
+  if (run.pending.size > 1) return;
+  for (let count = 0; count < MANY; count++) director.retry(client, a);
+  director.hold();
+  if (run.random.chance(1, 2)) director.commit(b, [a]);
+  overthrow(director, [a]);
+});
 
 /** A third leader must find the start of a long conflict. The repair has no deadline. */
-export const longConflict = directed(
-  (director, a, b, [c = 0]) => {
-    const { workload, run } = director;
-    const client = director.ask(a, workload.write());
-    if (client === undefined || !director.elect(b, [c])) return;
-    for (let count = 0; count < LONG_LOG_ENTRIES && run.pending.size === 1; count++) {
-      director.retry(client, a);
-      director.commit(b, [c]);
-      director.talk(b, [c]);
-      director.hold();
-    }
-    const leader = director.elect(c, [a, b]) ? c : b;
-    director.commit(leader, [b, c]);
-    const appliers = [...run.applied.values()].at(-1);
-    for (let beat = 0; beat < 3 * LONG_LOG_ENTRIES && !appliers?.has(a); beat++)
-      director.replicate(leader, director.except(leader));
-  },
-  { sizes: [3] },
-);
+export const longConflict = inThree((director, a, b, [c = 0]) => {
+  const { workload, run } = director;
+  const client = director.ask(a, workload.write());
+  if (client === undefined || !director.elect(b, [c])) return;
+  for (let count = 0; count < MANY && run.pending.size === 1; count++) {
+    director.retry(client, a);
+    director.commit(b, [c]);
+    director.talk(b, [c]);
+    director.hold();
+  }
+  const leader = director.elect(c, [a, b]) ? c : b;
+  director.commit(leader, [b, c]);
+  director.catchUp(leader, director.except(leader));
+});

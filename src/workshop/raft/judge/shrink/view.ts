@@ -10,8 +10,6 @@ const FAULT_MESSAGES_MAX = 20;
 const ENDING_MESSAGES_MAX = 16;
 /** The faults and the ending together. */
 const STALL_MESSAGES_MAX = 30;
-/** If shrinking leaves more messages than this, only the last ones are shown. */
-const SHRUNK_MESSAGES_MAX = 100;
 /** Showing a handler twice is enough to show that it repeats. */
 const REPEATS_MAX = 2;
 const ENDING_HANDLERS_MAX = 80;
@@ -30,15 +28,10 @@ export interface View {
 
 /** Shows a shrunk run. The events in `needed` are never hidden. */
 export function shrunkView(story: Story, needed: ReadonlySet<ClusterEvent>): View {
-  let first = story.handlers.length;
-  for (let count = 0; first > 0 && count < SHRUNK_MESSAGES_MAX; first--)
-    if (story.handlers[first - 1]?.[0]?.type === 'receive') count++;
-  const handlers = story.handlers.slice(first);
+  const { handlers } = story;
   const events = visibleEvents(handlers, needed, new Set(relevantLosses(story, handlers)));
-  return {
-    earlier: stateEvents(story.handlers.slice(0, first)),
-    events: events.slice(0, events.findLastIndex((event) => needed.has(event)) + 1),
-  };
+  const last = events.findLastIndex((event) => needed.has(event));
+  return { earlier: [], events: events.slice(0, last + 1) };
 }
 
 /**
@@ -80,7 +73,7 @@ export function stalledView(
 }
 
 /**
- * Shows the events that explain a stall, with the messages that led to each, and the faults if they
+ * Shows the events that explain a failure, with the messages that led to each, and the faults if they
  * are short. Crashes and starts in between are kept, so that the diagram's lanes stay right.
  */
 export function causeView(story: Story, faultMoves: number, needed: readonly ClusterEvent[]): View {
