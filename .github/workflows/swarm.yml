@@ -52,6 +52,7 @@ jobs:
           - npm run raft-workshop:mutants
           - npm run raft-workshop:mutants -- --correct
           - npm run raft-workshop:mutants -- --steps
+          - npm run raft-workshop:mutants -- --sizes
     runs-on: ubuntu-24.04
     timeout-minutes: 300
     steps:

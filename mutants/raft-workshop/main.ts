@@ -1,15 +1,17 @@
 // npm run raft-workshop:mutants -- [--in IMPLEMENTATION] [--case TITLE] [--replay] [BUG ...]
 // npm run raft-workshop:mutants -- --correct [--seeds N] [--in IMPLEMENTATION] [--case TITLE]
 // npm run raft-workshop:mutants -- --steps [BUG ...]
+// npm run raft-workshop:mutants -- --sizes [BUG ...]
 // npm run raft-workshop:mutants -- --generated [--in IMPLEMENTATION | --file PATH] [CHANGE ...]
 //
-// Measures the judge of the Raft workshop, at the last step unless `--steps` is given.
+// Measures the judge of the Raft workshop, at the last step unless `--steps` or `--sizes` is given.
 //
 //     (default)     judges the mutants in mutants/raft-workshop
 //     --replay      also prints each counterexample
 //     --correct     runs each correct implementation on N seeds (default: 10,000), which are divided
 //                   evenly among the cases
 //     --steps       puts each bug in the solution of the step that teaches it, and of every later step
+//     --sizes       judges the solutions that are correct only up to some size, each at its own step
 //     --generated   judges mutants that are generated from the syntax tree, and lists the survivors.
 //                   Many are still correct, so the list is for review and doesn't set the exit code.
 //
@@ -22,7 +24,14 @@ import type { Harness } from '../../src/kit/runner/harness.ts';
 import { raftHarnessOf } from '../../src/workshop/raft/checks.ts';
 import { describeReplay } from '../../src/workshop/raft/figure/describe.ts';
 import { mutantsOf } from '../storage-workshop/mutate.ts';
-import { bugsOf, IMPLEMENTATIONS, type Implementation, mutantOf, referenceAt } from './mutants.ts';
+import {
+  bugsOf,
+  IMPLEMENTATIONS,
+  type Implementation,
+  mutantOf,
+  referenceAt,
+  sizeMutants,
+} from './mutants.ts';
 import { type FailedCase, firstFailure, messageCountOf, quickJudgeOf } from './verdict.ts';
 
 const LAST_STEP = 11;
@@ -35,6 +44,7 @@ const { values, positionals } = parseArguments({
     replay: { type: 'boolean', default: false },
     correct: { type: 'boolean', default: false },
     steps: { type: 'boolean', default: false },
+    sizes: { type: 'boolean', default: false },
     generated: { type: 'boolean', default: false },
     file: { type: 'string' },
     seeds: { type: 'string', default: '10000' },
@@ -104,6 +114,17 @@ async function judgeStep(step: number): Promise<void> {
   if (caught < bugs.length) process.exitCode = 1;
 }
 
+async function judgeSizes(): Promise<void> {
+  const mutants = sizeMutants().filter(({ name }) => isChosen(name));
+  let caught = 0;
+  for (const { name, step, code } of mutants) {
+    if (await quickJudgeOf(step)(code)) caught++;
+    else console.log(`SURVIVED  step ${step}: ${name}`);
+  }
+  console.log(`sizes: ${caught} of ${mutants.length} mutants caught`);
+  if (caught < mutants.length) process.exitCode = 1;
+}
+
 async function judgeGenerated({ name, code }: Implementation): Promise<void> {
   const rejects = quickJudgeOf(LAST_STEP);
   if (await rejects(code)) throw new Error(`${name} fails without any change`);
@@ -121,5 +142,6 @@ const chosen = values.file
   : IMPLEMENTATIONS.filter(({ name }) => name.includes(values.in));
 if (chosen.length === 0) usageError(`No implementation matches "${values.in}"`);
 if (values.steps) for (let step = 1; step <= LAST_STEP; step++) await judgeStep(step);
+else if (values.sizes) await judgeSizes();
 else if (values.generated) for (const one of chosen) await judgeGenerated(one);
 else for (const one of chosen) await (values.correct ? judgeCorrect : judgeMutants)(one);

@@ -63,12 +63,9 @@ const withLimit = (n: number): SizeBug[] => [
     ).concat(before('// A duplicate or late', 'if (prevLogIndex > this.log.length) return;')),
   ],
   [
-    `abandons a follower that is ${n} committed entries behind`,
+    `sends no entries to a follower that is ${n} behind`,
     [5, 7],
-    after(
-      'sendAppendEntries(peer: number): void {',
-      `if (this.commitIndex - (this.matchIndex.get(peer) ?? 0) > ${n}) return;`,
-    ),
+    before('this.log.slice(prevLogIndex)', `this.commitIndex - prevLogIndex > ${n} ? [] :`),
   ],
   [
     `campaigns ${n} times in a row`,
@@ -155,27 +152,31 @@ export const SIZE_BUGS: readonly SizeBug[] = [
   [
     'compares sequence numbers as text',
     [3],
-    replace('seq < latest.seq', '`${seq}` < `${latest.seq}`'),
+    replace('seq < latest.seq', 'String(seq) < String(latest.seq)'),
   ],
   [
     'compares acknowledgments as text',
     [4],
     replace(
       'message.index <= (this.matchIndex.get(from) ?? 0)',
-      '`${message.index}` <= `${this.matchIndex.get(from) ?? 0}`',
+      'String(message.index) <= String(this.matchIndex.get(from) ?? 0)',
     ),
   ],
   [
     'compares last terms as text',
     [8],
-    replace('lastLogTerm > ownLastTerm', '`${lastLogTerm}` > `${ownLastTerm}`'),
+    replace('lastLogTerm > ownLastTerm', 'String(lastLogTerm) > String(ownLastTerm)'),
   ],
   [
     'compares log lengths as text',
     [8],
-    replace('lastLogIndex >= this.log.length', '`${lastLogIndex}` >= `${this.log.length}`'),
+    replace('lastLogIndex >= this.log.length', 'String(lastLogIndex) >= String(this.log.length)'),
   ],
-  ['compares rounds as text', [11], replace('round <= confirmed', '`${round}` <= `${confirmed}`')],
+  [
+    'compares rounds as text',
+    [11],
+    replace('round <= confirmed', 'String(round) <= String(confirmed)'),
+  ],
 
   // One element of several
   ['stores the first entry of a message', [4], after(APPENDED, '.slice(0, 1)')],

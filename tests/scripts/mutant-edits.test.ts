@@ -9,7 +9,12 @@ import { STRESS_MUTANTS } from '../../mutants/engine/stress.ts';
 import { TRANSACTION_MUTANTS } from '../../mutants/engine/transactions.ts';
 import { TWO_PHASE_MUTANTS } from '../../mutants/engine/two-phase.ts';
 import { EARLY_RESPONSES } from '../../mutants/raft-workshop/early-responses.ts';
-import { bugsOf, IMPLEMENTATIONS, mutantOf } from '../../mutants/raft-workshop/mutants.ts';
+import {
+  bugsOf,
+  IMPLEMENTATIONS,
+  mutantOf,
+  sizeMutants,
+} from '../../mutants/raft-workshop/mutants.ts';
 import { CONSISTENCY_TRIALS } from '../../mutants/trials/consistency.ts';
 import { STORAGE_TRIALS } from '../../mutants/trials/storage.ts';
 import { STORAGE_BUGS } from '../../mutants/trials/storage-bugs.ts';
@@ -58,4 +63,9 @@ test.each(IMPLEMENTATIONS)('every Raft bug makes a distinct change to $name', (i
     .filter(({ find }) => !code.includes(find))
     .map(({ title, find }) => `"${title}": no match for: ${find}`);
   expectApplicable('raft-workshop', problems);
+});
+
+test('every size bug makes a distinct change to a Raft solution', () => {
+  const mutants = sizeMutants();
+  expect(new Set(mutants.map(({ code }) => code)).size).toBe(mutants.length);
 });

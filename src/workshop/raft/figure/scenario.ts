@@ -64,10 +64,9 @@ export function scenarioOf(replay: Recording): Scenario<Trace, ReplayAction, Ser
         : withVariables(serversAfter(servers, event.recorded), replay, index),
     opening: [
       replay.earlier.length > 0 ? 'The replay begins partway through the run. ' : '',
-      replay.excerpt ??
-        (replay.timedFrom === undefined
-          ? 'Every message that arrives is shown. Most of the lost messages are not.'
-          : 'Messages that only repeat earlier ones are not shown.'),
+      replay.timedFrom === undefined
+        ? 'Every message that arrives is shown, unless a note says otherwise. Most lost messages are not.'
+        : 'Messages that only repeat earlier ones are not shown.',
     ],
     narrate,
     events: {

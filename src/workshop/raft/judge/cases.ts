@@ -11,7 +11,6 @@ import * as long from './plans/long.ts';
 import * as random from './plans/random.ts';
 import * as reads from './plans/reads.ts';
 import { repeatedPast } from './plans/repeated-past.ts';
-import * as scale from './plans/scale.ts';
 import { secondTerm } from './plans/second-term.ts';
 import type { Directed, Setting, TestPlan } from './test-plan.ts';
 
@@ -64,7 +63,7 @@ const CHECKS: readonly Check[] = [
         100,
         clients.sequentialCalls(),
       ],
-      ['the server keeps many keys', 2, scale.longSession(1)],
+      ['the server keeps many keys and long values', 2, long.longSession(1)],
     ],
     3,
   ),
@@ -73,7 +72,7 @@ const CHECKS: readonly Check[] = [
     [
       ['every call finishes although messages are lost', 40, clients.lostMessages],
       ['the client keeps retrying through an outage, at a moderate rate', 10, clients.outage],
-      ['the client ignores responses to finished calls', 2, scale.longSession(1, 'response')],
+      ['the client ignores responses to finished calls', 2, long.longSession(1, 'response')],
     ],
     3,
   ),
@@ -86,8 +85,8 @@ const CHECKS: readonly Check[] = [
         clients.repeatedRequests(1),
       ],
       ['the calls of three clients are linearizable', 150, clients.repeatedRequests(3)],
-      ['a very late request takes no effect', 2, scale.longSession(1, 'request')],
-      ['the server remembers many clients', 4, scale.crowdAtPrimary(1)],
+      ['a very late request takes no effect', 2, long.longSession(1, 'request')],
+      ['the server remembers many clients', 4, long.crowdAtPrimary(1)],
     ],
     3,
   ),
@@ -101,8 +100,8 @@ const CHECKS: readonly Check[] = [
         clients.sequentialCalls(undefined, [2]),
         backups.unreliableBackups([2]),
       ],
-      ['very late messages take no effect', 2, scale.longSession(2, 'request', 'peer')],
-      ['the backup takes over many clients', 4, scale.crowdAtPrimary(2, 1)],
+      ['very late messages take no effect', 2, long.longSession(2, 'request', 'peer')],
+      ['the backup takes over many clients', 4, long.crowdAtPrimary(2, 1)],
     ],
     5,
   ),
@@ -112,7 +111,7 @@ const CHECKS: readonly Check[] = [
       ['calls finish while a minority of the servers is down', 20, backups.stoppedBackups],
       ['no write is acknowledged without a majority', 40, backups.primaryInMinority],
       ['calls are linearizable while backups lag or stop', 100, backups.unreliableBackups()],
-      ['a backup that is far behind catches up', 2, scale.crowdAtPrimary(3, 2)],
+      ['a backup that is far behind catches up', 2, long.crowdAtPrimary(3, 2)],
     ],
     5,
   ),
@@ -130,8 +129,8 @@ const CHECKS: readonly Check[] = [
     ['replicas agree in runs that delay and repeat messages', 60, log.lateEntries, log.lateRequest],
     ['followers catch up after lost messages', 40, random.unreliableFollowers],
     ['a follower that is far behind catches up', 10, long.distantFollower],
-    ['a very late request takes no effect', 2, scale.longSession(3, 'request')],
-    ['many clients can call at once', 2, scale.crowdAtLeader],
+    ['a very late request takes no effect', 2, long.longSession(3, 'request')],
+    ['many clients can call at once', 4, long.crowdAtLeader],
   ]),
   ...step(8, [
     [
@@ -174,7 +173,7 @@ const CHECKS: readonly Check[] = [
     ],
     ['a leader can restart and be reelected', 80, secondTerm],
     ['a restarted server can receive its old messages again', 40, repeatedPast],
-    ['a long log survives restarts', 2, scale.crowdAtLeader],
+    ['a long log survives restarts', 2, long.crowdAtLeader],
     ['a retry after a restart takes effect once', 30, log.retryWithNewLeader],
     [
       'calls are linearizable while servers restart',
@@ -188,7 +187,7 @@ const CHECKS: readonly Check[] = [
     ['an entry of an earlier term is not committed by counting replicas', 20, log.figure8(false)],
     ['the commit rule holds when entries don’t fit in one message', 30, log.figure8(true)],
     ['a log can be overwritten repeatedly', 150, log.contestedLog],
-    ['a conflict that spans many terms is repaired', 2, scale.manyTerms],
+    ['a conflict that spans many terms is repaired', 2, long.manyTerms],
     ['calls are linearizable with any number of leaders', 100, random.randomLeaders],
   ]),
   ...step(11, [

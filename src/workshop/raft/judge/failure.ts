@@ -61,8 +61,7 @@ function safetyFailure(program: Program, run: Run): ReplayedFailure | undefined 
     ...explanation.notes,
     ...gapNotes(story, view),
   ];
-  const failure = assemble(story, view, violation, { ...explanation, notes });
-  return { ...failure, replay: { ...failure.replay, excerpt: message } };
+  return assemble(story, view, violation, { ...explanation, notes });
 }
 
 /** Explains a violation that has its own message. The first `faultMoves` moves precede the ending. */

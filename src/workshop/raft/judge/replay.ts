@@ -81,8 +81,6 @@ export interface Replay {
   readonly divergence?: number;
   /** The index of the first event whose time is meaningful. Shrinking distorts earlier times. */
   readonly timedFrom?: number;
-  /** States the size of a run that was too long to show, even after shrinking. */
-  readonly excerpt?: string;
   /** Each change of a server's state, in order. It holds from `event` on, or initially if that is -1. */
   readonly states?: readonly {
     readonly event: number;

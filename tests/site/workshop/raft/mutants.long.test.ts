@@ -7,6 +7,7 @@ import {
   IMPLEMENTATIONS,
   mutantOf,
   referenceAt,
+  sizeMutants,
 } from '../../../../mutants/raft-workshop/mutants.ts';
 import { firstFailure } from '../../../../mutants/raft-workshop/verdict.ts';
 import type { Program } from '../../../../src/kit/runner/harness.ts';
@@ -76,4 +77,25 @@ test('the verdict on an echoed round points to the response to an old message', 
   const code = mutantOf(referenceAt(11), 'echoes the round of an earlier term');
   const failure = await firstFailure({ ...HARNESS, cases }, code);
   expect(failure?.message).toMatch(/had sent before its latest election/);
+});
+
+const SIZE_CASES = /many|very late|far behind|finished calls|outage|without a majority|larger/;
+
+test.each(
+  sizeMutants().filter(({ name, step }) => step <= 7 && /100|three|half|median/.test(name)),
+)('step $step rejects a solution that $name', async ({ step, code }) => {
+  const program = (await programOf(code, 'start')) as Program;
+  const checks = checksOf(step).filter(({ title }) => step === 6 || SIZE_CASES.test(title));
+  expect(checks.some((check) => findViolation(program, check, step))).toBe(true);
+});
+
+test('a failure that needs many clients is shown as an excerpt with its first call', async () => {
+  const { code } = sizeMutants().find(
+    ({ name, step }) => name === 'keeps 16 sessions' && step === 4,
+  )!;
+  const harness = raftHarnessOf(4);
+  const cases = harness.cases.filter(({ title }) => title.includes('many clients'));
+  const { events, notes } = (await firstFailure({ ...harness, cases }, code))!.replay!;
+  expect(events.filter(({ type }) => type === 'call')).toHaveLength(1);
+  expect(notes[0]?.message).toMatch(/and 17 clients, so only a part is shown/);
 });

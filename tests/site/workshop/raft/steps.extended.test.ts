@@ -29,3 +29,32 @@ test.each([
   const harness = raftHarnessOf(raftSteps.length, { seeds: sampleSize(6, 100), firstSeed: 1000 });
   expect(await firstFailure(harness, code)).toBeUndefined();
 });
+
+// A long backlog must not turn a slow or talkative design into a failure.
+test.each([
+  {
+    design: 'one entry per heartbeat',
+    steps: [5, 7],
+    find: 'entries: this.log.slice(prevLogIndex)',
+    replace: 'entries: this.log.slice(prevLogIndex, prevLogIndex + 1)',
+  },
+  {
+    design: 'a message for each unacknowledged entry',
+    steps: [5],
+    find: /this\.node\.send\(peer, \{[^}]*\}\);/,
+    replace: `for (let i = prevLogIndex; i < this.log.length; i++)
+      this.node.send(peer, { type: 'AppendEntries', prevLogIndex: i, entries: [this.log[i]] });`,
+  },
+])('a leader that sends $design passes the long runs', async ({ steps, find, replace }) => {
+  for (const step of steps) {
+    const solution = raftSolutionOf(step);
+    expect(solution).toMatch(find);
+    const code = solution
+      .replace(find, replace)
+      .replace('HEARTBEAT_MS = 50', 'HEARTBEAT_MS = 100')
+      .replace('// A duplicate or late', 'if (prevLogIndex > this.log.length) return; $&');
+    const harness = raftHarnessOf(step);
+    const cases = harness.cases.filter(({ title }) => /many|very late|far behind/.test(title));
+    expect(await firstFailure({ ...harness, cases }, code)).toBeUndefined();
+  }
+});
