@@ -26,6 +26,19 @@ const withLimit = (n: number): SizeBug[] => [
   [`keeps ${n} keys`, [1, 4, 7], after(SET_VALUE, evict('this.values', n))],
   [`keeps ${n} characters of a value`, [1], after('call.key, call.value', `.slice(0, ${n})`)],
   [
+    `keeps ${n} characters of a key`,
+    [1],
+    [...after('get(call.key', `.slice(0, ${n})`), ...after('set(call.key', `.slice(0, ${n})`)],
+  ],
+  [
+    `compares ${n} characters of a value`,
+    [1],
+    replace(
+      'current !== call.expected',
+      `current?.slice(0, ${n}) !== call.expected?.slice(0, ${n})`,
+    ),
+  ],
+  [
     `retries a call ${n} times`,
     [2],
     [...after('this.seq++;', 'this.tries = 0;'), ...before(RETRY, `if (++this.tries < ${n})`)],
@@ -131,6 +144,7 @@ export const SIZE_BUGS: readonly SizeBug[] = [
     ),
   ],
   ['commits the median index', [7], replace(QUORUM_INDEX, '[this.node.peers.length >> 1]')],
+  ['tells five voters apart', [6], replace('votes.add(from)', 'votes.add(from % 5 || 5)')],
   [
     'replicates to four peers',
     [5, 7],

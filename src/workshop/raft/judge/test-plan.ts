@@ -14,6 +14,8 @@ import type { Director } from './director.ts';
 import type { Violation } from './replay.ts';
 import { type Listener, type Rules, TestRun } from './test-run.ts';
 
+export const ALL_SIZES = [3, 5, 4, 7, 6];
+
 export interface TestPlan {
   /** The cluster sizes, which the seeds take in turn. */
   readonly sizes: readonly number[];

@@ -12,13 +12,12 @@ import {
   stop,
 } from '../faults.ts';
 import { expectCall, expectCallsToFinish, expectReads } from '../progress.ts';
-import type { TestPlan } from '../test-plan.ts';
+import { ALL_SIZES, type TestPlan } from '../test-plan.ts';
 import type { Listener, TestRun } from '../test-run.ts';
 import { Workload } from '../workload.ts';
 
 const PRIMARY = 1;
 const BACKUP = 2;
-const SIZES = [3, 5, 4, 7, 6];
 
 function startClients(run: TestRun): void {
   run.scheduler.clients.targets = [PRIMARY];
@@ -98,14 +97,14 @@ function withBackups(sizes: readonly number[], faults: (run: TestRun) => void): 
 const backupsOf = (run: TestRun): number[] => run.shuffled(run.ids.slice(1));
 
 /** As many backups as possible stop, so the primary needs all the others, even if they lag. */
-export const stoppedBackups = withBackups(SIZES, (run) => {
+export const stoppedBackups = withBackups(ALL_SIZES, (run) => {
   const backups = backupsOf(run);
   run.scheduler.links.partition(backups.slice(-1));
   run.scheduler.advance(run.random.pick([0, 500]));
   for (const node of backups) stop(run, node);
 });
 
-export const primaryInMinority = withBackups(SIZES, (run) => {
+export const primaryInMinority = withBackups(ALL_SIZES, (run) => {
   degradeNetwork(run);
   run.scheduler.advance(run.random.pick([0, 300]));
   run.scheduler.links.partition([PRIMARY, ...backupsOf(run).slice(0, run.majority - 2)]);
@@ -113,7 +112,7 @@ export const primaryInMinority = withBackups(SIZES, (run) => {
 });
 
 /** With two servers, a majority is both, so this also tests a primary with one backup. */
-export function unreliableBackups(sizes = SIZES): TestPlan {
+export function unreliableBackups(sizes = ALL_SIZES): TestPlan {
   return withBackups(sizes, (run) => {
     degradeNetwork(run);
     if (run.random.chance(1, 2)) replayOldMessages(run);

@@ -3,7 +3,7 @@
 import { Director } from '../director.ts';
 import { injectFaults } from '../faults.ts';
 import { expectElections, expectNewLeader, expectStableLeader } from '../progress.ts';
-import type { Directed, TestPlan } from '../test-plan.ts';
+import { ALL_SIZES, type Directed, type TestPlan } from '../test-plan.ts';
 import { TestRun } from '../test-run.ts';
 
 const SIZES = [3, 5];
@@ -44,7 +44,7 @@ function winsInOneRoundTrip({ scheduler, rules }: TestRun): boolean {
 }
 
 export const stableLeader: TestPlan = {
-  sizes: SIZES,
+  sizes: ALL_SIZES,
   ending(run) {
     expectNewLeader(run);
     expectStableLeader(run);
@@ -76,12 +76,11 @@ export const contestedLeader: TestPlan = {
 };
 
 export const lostLeader: TestPlan = {
-  sizes: SIZES,
+  sizes: ALL_SIZES,
   ending(run) {
     expectNewLeader(run);
     run.scheduler.advance(run.random.between(0, 500));
-    expectElections(run);
-    expectElections(run);
+    for (let up = run.ids.length; up > run.majority; up--) expectElections(run);
   },
 };
 

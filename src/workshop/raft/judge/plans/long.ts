@@ -17,6 +17,7 @@ const ARRIVAL_INTERVAL_MS = 50;
 
 /** The first seed has few, so that a program with a low limit gets a short counterexample. */
 const amountOf = (run: TestRun): number => (run.scheduler.cluster.options.seed % 2 ? MANY : 20);
+const text = (letter: string, n: number): string => `${letter}${n}`.padStart(n, letter);
 
 /** A leader, or its successor, must update a follower that has missed many entries. */
 export const distantFollower: TestPlan = {
@@ -76,7 +77,9 @@ export function longSession(servers: number, ...repeated: Message['kind'][]): Te
       if (servers < 3) scheduler.clients.targets = [1];
       scheduler.intercept = ({ kind }) => (repeated.includes(kind) ? 'copy' : undefined);
       for (let count = 0; count < amountOf(run); count++)
-        progress.expectCall(run, { kind: 'put', key: `k${count}`, value: 'v'.repeat(count) });
+        progress.expectCall(run, { kind: 'put', key: text('k', count), value: text('v', count) });
+      const [key, expected] = [text('k', amountOf(run) - 1), text('v', amountOf(run))];
+      progress.expectCall(run, { kind: 'compareAndSet', key, expected, value: 'wrong' });
       const copies = scheduler.held.splice(0).slice(0, BACKLOG_MAX);
       progress.expectCall(run, { kind: 'put', key: 'k0', value: 'last' });
       scheduler.clients.call(FIRST_CLIENT, { kind: 'get', key: 'k0' });
