@@ -56,11 +56,8 @@ function safetyFailure(program: Program, run: Run): ReplayedFailure | undefined 
   const view = causeView(story, 0, needed);
   const size = `${messages.toLocaleString('en-US')} messages${clients > 1 ? ` and ${clients} clients` : ''}`;
   const message = `The shortest failing run that was found has ${size}, so only a part is shown.`;
-  const notes = [
-    { event: view.events[0] as ClusterEvent, message },
-    ...explanation.notes,
-    ...gapNotes(story, view),
-  ];
+  const opening = view.events.slice(0, 1).map((event) => ({ event, message }));
+  const notes = [...opening, ...explanation.notes, ...gapNotes(story, view)];
   return assemble(story, view, violation, { ...explanation, notes });
 }
 

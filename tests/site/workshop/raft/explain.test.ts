@@ -219,6 +219,6 @@ test.each([
 test('long values and long logs are abbreviated', () => {
   const request = { client: 101, seq: 1, call: { kind: 'put', key: 'x', value: 'v'.repeat(999) } };
   expect(valueText([{}, {}, { term: 1, request }], 1)).toBe(
-    '[… 2 more, {term: 1, request: put("x", "vvvvvvvv…")}]',
+    '[… 2 more, {term: 1, request: put("x", "vvvvvvvv…vvv")}]',
   );
 });

@@ -67,10 +67,8 @@ const isCall = (value: unknown): value is Call =>
  */
 export function valueText(value: unknown, itemsMax = 3, depth = 0): string {
   if (typeof value === 'string') {
-    const isLong = value.length > STRING_CHARACTERS_MAX;
-    return JSON.stringify(
-      isLong ? `${value.slice(0, STRING_CHARACTERS_KEPT)}…${value.slice(-3)}` : value,
-    );
+    if (value.length <= STRING_CHARACTERS_MAX) return JSON.stringify(value);
+    return JSON.stringify(`${value.slice(0, STRING_CHARACTERS_KEPT)}…${value.slice(-3)}`);
   }
   if (typeof value !== 'object' || value === null) return String(value);
   if (depth > DEPTH_MAX) return '…';
