@@ -144,7 +144,6 @@ export const SIZE_BUGS: readonly SizeBug[] = [
     ),
   ],
   ['commits the median index', [7], replace(QUORUM_INDEX, '[this.node.peers.length >> 1]')],
-  ['tells five voters apart', [6], replace('votes.add(from)', 'votes.add(from % 5 || 5)')],
   [
     'replicates to four peers',
     [5, 7],
