@@ -65,7 +65,7 @@ export function scenarioOf(replay: Recording): Scenario<Trace, ReplayAction, Ser
     opening: [
       replay.earlier.length > 0 ? 'The replay begins partway through the run. ' : '',
       replay.timedFrom === undefined
-        ? 'Every message that arrives is shown. Most of the lost messages are not.'
+        ? 'Every message that arrives is shown, unless a note says otherwise. Most lost messages are not.'
         : 'Messages that only repeat earlier ones are not shown.',
     ],
     narrate,
