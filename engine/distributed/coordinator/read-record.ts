@@ -19,7 +19,15 @@ export function readRecord(bytes: Uint8Array): LogRecord | undefined {
     if (record.type === 'commit') {
       let isValid = true;
       const { reads, touched, writes, stamps } = record;
-      walkBatch(writes, (kind, keyAt, keyEnd, valueAt) => {
+      // A versionstamp outside a key or value would overwrite the structure of the batch.
+      const unplaced = stamps.toSorted((a, b) => b - a);
+      const placeIn = (start: number, end: number): void => {
+        const fits = (at = -1): boolean => at >= start && at + VERSIONSTAMP_BYTES <= end;
+        while (fits(unplaced.at(-1))) unplaced.pop();
+      };
+      walkBatch(writes, (kind, keyAt, keyEnd, valueAt, valueEnd) => {
+        placeIn(keyAt, keyEnd);
+        if (kind !== KIND_MERGE) placeIn(valueAt, valueEnd);
         // A storage server adds one byte to each key.
         if (kind !== KIND_DELETE_RANGE) isValid &&= keyEnd - keyAt < KEY_BYTES_MAX;
         // Servers cannot run a user-defined merge function, so every read of the key would fail.
@@ -27,8 +35,7 @@ export function readRecord(bytes: Uint8Array): LogRecord | undefined {
       });
       someRead(reads, () => false);
       someRead(touched, () => false);
-      if (!isValid || stamps.some((at) => at + VERSIONSTAMP_BYTES > writes.length))
-        return undefined;
+      if (!isValid || unplaced.length > 0) return undefined;
     }
     return record;
   } catch (error) {

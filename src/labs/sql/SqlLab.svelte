@@ -4,9 +4,9 @@
 
 import { onDestroy, onMount } from 'svelte';
 import Figure from '../../kit/ui/Figure.svelte';
+import { counted } from '../../kit/ui/format.ts';
 import { filesIn, type RunAction, runAction } from './actions.ts';
 import { statusOf } from './advice.ts';
-import { counted } from './counted.ts';
 import { Draft } from './draft.svelte.ts';
 import type { LabEvent } from './events.ts';
 import { contains } from './replay.ts';

@@ -2,9 +2,10 @@
 
 import type { Descriptions } from '../../kit/events/description.ts';
 import { code, sentence } from '../../kit/play/sentence.ts';
+import { counted } from '../../kit/ui/format.ts';
 import { firstMisestimate } from '../../kit/worlds/sql/misestimate.ts';
 import { suggestionsOf, verdictOf } from './advice.ts';
-import { counted, durationText } from './counted.ts';
+import { durationText } from './duration-text.ts';
 import { type LabEvent, type Outcome, STOPPED, type Tuning } from './events.ts';
 import type { LabState, StatementState } from './state.ts';
 

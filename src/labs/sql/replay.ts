@@ -1,9 +1,8 @@
 // Combines saved or shared actions with the current ones, and reports the result of their replay.
 
 import type { Run } from '../../kit/play/history.ts';
-import { listText } from '../../kit/ui/format.ts';
+import { counted, listText } from '../../kit/ui/format.ts';
 import { filesIn, type LabAction, nameOf, startsDatabase } from './actions.ts';
-import { counted } from './counted.ts';
 import type { LabEvent } from './events.ts';
 
 type Actions = readonly LabAction[];

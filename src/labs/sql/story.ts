@@ -3,8 +3,8 @@
 import type { Recorded } from '../../kit/engine.ts';
 import { captionText, GLANCE_MS } from '../../kit/play/caption.ts';
 import { type Passage, STEPS_MAX, type StepDraft } from '../../kit/play/steps.ts';
-import { listText } from '../../kit/ui/format.ts';
-import { counted, durationText } from './counted.ts';
+import { counted, listText } from '../../kit/ui/format.ts';
+import { durationText } from './duration-text.ts';
 import type { LabEvent } from './events.ts';
 import type { LabState, StatementState } from './state.ts';
 

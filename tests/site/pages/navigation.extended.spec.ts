@@ -50,9 +50,9 @@ test('the recommended path is the only way onward from each of its pages', {
   for (const [evening, { pages }] of path.evenings!.entries())
     for (const [index, slug] of pages.entries()) {
       await expect(page).toHaveURL(addressOn(path, slug));
-      await expect(page.locator('a[rel=next], [data-next], #chapters').filter({ visible: true })).toHaveCount(
-        0,
-      );
+      await expect(
+        page.locator('a[rel=next], [data-next], #chapters').filter({ visible: true }),
+      ).toHaveCount(0);
       const line = page.locator('.on-path p:visible');
       await expect(line).toContainText(`evening ${evening + 1} of 5, page ${index + 1} of`);
       await line.getByRole('link').click();

@@ -4,11 +4,10 @@
 import { onMount, tick } from 'svelte';
 import SqlEditor from '../../../kit/draw/sql/editor/SqlEditor.svelte';
 import { WorkerClient, type WorkerError } from '../../../kit/page/worker-client.ts';
-import { listText } from '../../../kit/ui/format.ts';
+import { counted, listText } from '../../../kit/ui/format.ts';
 import type { TextError } from '../../../kit/worlds/sql/answer-schema.ts';
 import type { Change } from './changes.ts';
 import { DIRECTORY, DOWNLOAD_MB } from './download.ts';
-import { counted } from './format.ts';
 import HeapView from './HeapView.svelte';
 import type { Heap } from './heap.ts';
 import OutcomeView from './OutcomeView.svelte';

@@ -5,8 +5,8 @@ import recorded from '../../../../content/recorded/vacuum/updates.json' with { t
 import { defineScenario } from '../../../kit/play/scenario.ts';
 import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped } from '../../../kit/ui/format.ts';
-import { counted, fileSize } from './format.ts';
+import { counted, grouped } from '../../../kit/ui/format.ts';
+import { fileSize } from './format.ts';
 import type { Heap } from './heap.ts';
 import {
   buttonsOf,

@@ -1,8 +1,9 @@
 <script lang="ts">
 // Offers to run the steps from before a reload again, or reports on a replay. It lists the steps.
+
+import { counted } from '../../../kit/ui/format.ts';
 import Prose from '../../../kit/ui/Prose.svelte';
 import { LAB_ACTIONS, type LabAction } from '../actions.ts';
-import { counted } from '../counted.ts';
 import { contains } from '../replay.ts';
 import type { Session } from '../session.svelte.ts';
 

@@ -2,10 +2,10 @@
 // The text field, the values of its placeholders, Run and Stop, and the choice of connection.
 import { untrack } from 'svelte';
 import SqlEditor from '../../../kit/draw/sql/editor/SqlEditor.svelte';
+import { counted } from '../../../kit/ui/format.ts';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import type { Tables } from '../../../kit/worlds/sql/answer-schema.ts';
 import { CONNECTIONS, TEXT_LENGTH_MAX } from '../actions.ts';
-import { counted } from '../counted.ts';
 import type { Draft } from '../draft.svelte.ts';
 import type { Session } from '../session.svelte.ts';
 import { isInTransaction, type LabState } from '../state.ts';

@@ -1,7 +1,8 @@
 <script lang="ts">
 // The open database, and the ways to open a file: a button, or a drop anywhere on the page.
+
+import { counted } from '../../../kit/ui/format.ts';
 import type { ImportAction } from '../actions.ts';
-import { counted } from '../counted.ts';
 import type { Progress } from '../events.ts';
 import type { LabState } from '../state.ts';
 import CsvForm from './CsvForm.svelte';

@@ -1,8 +1,9 @@
 <script lang="ts">
 // The rows that a statement returned, the number that it changed, or its error.
+
+import { counted } from '../../../kit/ui/format.ts';
 import { bare } from '../../../kit/worlds/sql/events.ts';
 import { shortened } from '../advice.ts';
-import { counted } from '../counted.ts';
 import type { StatementState } from '../state.ts';
 import { tokensOf } from '../tokens.ts';
 

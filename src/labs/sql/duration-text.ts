@@ -1,8 +1,6 @@
-// Counts with thousands separators, because the lab's counts are large.
+// The lab's durations, with thousands separators.
 
 import { grouped } from '../../kit/ui/format.ts';
-
-export { counted } from '../../kit/ui/format.ts';
 
 /** Returns a duration such as "1,250 ms". */
 export function durationText(ms: number): string {
