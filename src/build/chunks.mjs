@@ -65,6 +65,7 @@ const groups = [
     'src/kit/draw/((Server|Laptop).svelte|fold-labels.ts)',
     'src/kit/ui/roving-stop.ts',
   ),
+  only('links', 'src/kit/(play/link|page/(carried-write|keep-run.svelte|saved-run)).ts'),
   only('travel', 'src/kit/draw/(ramp|travel.svelte).ts', 'src/kit/ui/magnification.ts'),
   only('cluster-state', 'src/kit/worlds/projections/cluster[a-z-]*.ts'),
 ];

@@ -17,6 +17,8 @@ let shown = $state.raw<{ name: string; original: Uint8Array; describe: typeof de
 let status = $state('');
 let over = $state(false);
 let picker: HTMLInputElement;
+/** The latest choice, which an earlier file that loads more slowly must not replace. */
+let chosen: ListedFile | undefined;
 
 /** Lists the files of a source, and opens its log. */
 async function list(find: () => Promise<ListedFile[]>, statusIfEmpty: string): Promise<void> {
@@ -44,10 +46,14 @@ function openDatabases(): void {
 
 async function show(file: ListedFile, listed = files): Promise<void> {
   files = listed;
+  chosen = file;
   try {
-    shown = { name: file.name, original: await bytesOf(file), ...(await import('./describe.ts')) };
+    const loaded = { original: await bytesOf(file), ...(await import('./describe.ts')) };
+    if (file !== chosen) return;
+    shown = { name: file.name, ...loaded };
     status = '';
   } catch (error) {
+    if (file !== chosen) return;
     shown = undefined;
     status = `${file.name} can’t be read: ${(error as Error).message}`;
   }

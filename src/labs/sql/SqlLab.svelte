@@ -158,7 +158,13 @@ function showReplayed(): void {
 
 {#snippet result()}
   {const count = $derived(outcome?.columns.length ? counted(outcome.rowCount, 'row') : '')}
-  <Panel title="Result" note={isBusy ? '' : count} isOutdated={isBusy} subject={outcome}>
+  {const source = $derived(isUntouched && earlier.length > 0 ? ' of the sample query' : '')}
+  <Panel
+    title="Result"
+    note={isBusy || !count ? '' : count + source}
+    isOutdated={isBusy}
+    subject={outcome}
+  >
     {#if problem && !isFileTask}
       <p class="problem" role="alert">{problem}</p>
     {:else}

@@ -9,15 +9,18 @@ import Prose from '../../kit/ui/Prose.svelte';
 import { letterOf } from '../../kit/worlds/nodes.ts';
 import Accounts from './Accounts.svelte';
 import { situationOf } from './situation.ts';
-import { SERVERS } from './slots.ts';
+import { SERVERS, takenSlots } from './slots.ts';
 import TabCard from './TabCard.svelte';
 import { SERVING, tab } from './tab.svelte.ts';
 
 let ready = $state(false);
+/** Whether other tabs are serving, although this one is not. */
+let isElsewhere = $state(false);
 
 onMount(() => {
   ready = true;
   keepServing();
+  if (tab.phase === 'out') findOthers();
   return () => tab.stop();
 });
 
@@ -27,7 +30,16 @@ function keepServing(): void {
   else if (location.hash === SERVING) void tab.start();
 }
 
+function findOthers(): void {
+  // If locks are missing or blocked, starting the server reports the cause.
+  takenSlots().then(
+    (taken) => (isElsewhere = taken.length > 0),
+    () => {},
+  );
+}
+
 const { phase, report } = $derived(tab);
+const isOutside = $derived(phase === 'out' && isElsewhere && !tab.status);
 const isFull = $derived(SERVERS.every((slot) => report?.taken.includes(slot)));
 const isMoving = $derived(report?.bank?.isMoving ?? false);
 const newest = $derived(Math.max(0, ...(report?.tabs ?? []).map(({ version }) => version)));
@@ -38,13 +50,14 @@ const next = $derived(report && slots.find((slot) => !report.taken.includes(slot
 
 const SITUATIONS = {
   out: 'Each open tab can be a server, which keeps its files between visits. Start with this one.',
+  outside: 'Your cluster is running in other tabs. Make this tab a server to see it.',
   starts: 'This tab is opening its files.',
   waits: 'All seven slots are taken. This tab will take over as soon as another one closes.',
   deletes: 'The tabs are closing their files so that the files can be deleted.',
 };
 const situation = $derived(
   phase !== 'serves'
-    ? tab.status || SITUATIONS[phase]
+    ? tab.status || SITUATIONS[isOutside ? 'outside' : phase]
     : report
       ? situationOf(report)
       : SITUATIONS.starts,
@@ -103,7 +116,7 @@ const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
   </div>
 
   <ul class="servers ui-stack">
-    {#each slots as slot (slot)}
+    {#each isOutside ? [] : slots as slot (slot)}
       <TabCard
         {slot}
         {newest}

@@ -159,6 +159,15 @@ test('a server returns after a section link and a reload, and reads the existing
   expect(await transfers(page)).toBeGreaterThanOrEqual(made);
 });
 
+test('a tab that is not a server does not call the running ones off', async ({ context }) => {
+  await firstTab(context);
+  const visitor = await context.newPage();
+  await visitor.goto('lab/tabs/');
+  await figureOf(visitor).hover();
+  await expect(figureOf(visitor)).toContainText('Your cluster is running in other tabs');
+  await expect(figureOf(visitor)).not.toContainText('no tab');
+});
+
 test('a single tab explains what is missing, fits a phone, and passes axe', {
   tag: '@phone',
 }, async ({ context }) => {

@@ -50,6 +50,7 @@ test('the recommended path is the only way onward from each of its pages', {
   for (const [evening, { pages }] of path.evenings!.entries())
     for (const [index, slug] of pages.entries()) {
       await expect(page).toHaveURL(addressOn(path, slug));
+      await expect(page.locator('[data-followed]')).toBeVisible();
       await expect(
         page.locator('a[rel=next], [data-next], #chapters').filter({ visible: true }),
       ).toHaveCount(0);

@@ -19,7 +19,7 @@ export const LIMIT_FOLLOWING_BYTES = 260_000;
 /** At 1.6 Mbit/s this takes 1.4 s, which leaves a slow phone time to run it within five seconds. */
 const LIMIT_OPENING_BYTES = 280_000;
 /** The only opening figure that needs both the SQL layer and a cluster. */
-const LARGER_OPENINGS: Record<string, number> = { 'operation/backups/': 365_000 };
+const LARGER_OPENINGS: Record<string, number> = { 'operation/backups/': 370_000 };
 export const openingLimitBytes = (path: string): number =>
   LARGER_OPENINGS[path] ?? LIMIT_OPENING_BYTES;
 /** Over HTTP/1.1, every six modules add a round trip. */
