@@ -19,8 +19,8 @@ export const TRANSACTION_MUTANTS: readonly Pick<Mutant, 'name' | 'edits'>[] = [
     name: 'own writes are missing from a scan',
     edits: one(
       'txn/transaction-state.ts',
-      'this.own === undefined ? page',
-      'this.own !== null ? page',
+      'this.own = writes.count === 0 ? undefined',
+      'this.own = writes.count >= 0 ? undefined',
     ),
   },
   {

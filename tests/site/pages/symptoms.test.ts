@@ -24,7 +24,7 @@ test('every section to which a banner leads exists', () => {
   const idOf = (heading: string) =>
     heading
       .toLowerCase()
-      .replaceAll(/[^\w ]/g, '')
+      .replaceAll(/[^\w -]/g, '')
       .replaceAll(' ', '-');
   for (const { page, section } of Object.values(moments)) {
     const source = sourceOf(page);
