@@ -180,7 +180,7 @@ export class OwnWrites {
       upTo - (this.#runs[i + 1]?.upTo ?? 0) <= this.count - upTo;
     const kept = this.#runs.slice(this.#runs.findLastIndex(isSmall) + 1);
     const run = new MemtableRun(new Memtable({ number: 1, capacityBytes: CAPACITY_BYTES }));
-    return [{ upTo: 0, sizeBytes: BatchHeader.size, ...kept[0], run }, ...kept];
+    return [{ upTo: 0, sizeBytes: BatchHeader.size, ...kept.at(0), run }, ...kept];
   }
 
   /** Inserts the writes after `upTo` into the run. The first `known` writes have been seen before. */
