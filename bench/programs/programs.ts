@@ -67,6 +67,17 @@ function append(prefix: 'ledger' | 'other'): Variant<'db'> {
   };
 }
 
+function writeEachKey(watchesAll: boolean): Variant<'db'> {
+  return async ({ db }, steps) => {
+    const watch = (n: number) => db.watch(keyOf('job', n), { seen: undefined });
+    const watches = watchesAll ? Array.from({ length: steps }, (_, n) => watch(n)) : [];
+    return async () => {
+      for (let n = 0; n < steps; n++)
+        await Promise.all([watches[n] ?? watch(n), db.put(keyOf('job', n), 'done')]);
+    };
+  };
+}
+
 export const KEY_VALUE_PROGRAMS: readonly Program<'db'>[] = [
   {
     name: 'take and delete the first key, in one transaction',
@@ -79,6 +90,12 @@ export const KEY_VALUE_PROGRAMS: readonly Program<'db'>[] = [
     run: append('ledger'),
     referenceName: 'appending to another range',
     reference: append('other'),
+  },
+  {
+    name: 'write each of many watched keys',
+    run: writeEachKey(true),
+    referenceName: 'one watch at a time',
+    reference: writeEachKey(false),
   },
 ];
 

@@ -67,6 +67,9 @@ import {
 /** The default `windowTicks` of coordinators and storage servers, in milliseconds. */
 const VERSION_WINDOW_MS = 5_000;
 
+/** A long `getMany` reads in parts, so that other calls get their turns and a failure ends it. */
+const GETS_AT_ONCE = 1024;
+
 /** Expiry times are relative to the commit, so a transaction's clock always reads 0. */
 export const COMMIT_RELATIVE_CLOCK = { nowMs: () => 0 };
 
@@ -170,7 +173,10 @@ export class ClusterBackend implements WatchBackend {
     const copies = keys.map(copyOf); // the caller may reuse its buffers before the version arrives
     return this.#track(async () => {
       const readPoint = await this.#readPointOf(snapshot);
-      return Promise.all(copies.map((key) => this.#getAt(key, readPoint)));
+      if (snapshot !== undefined || keys.length <= GETS_AT_ONCE)
+        return this.#getAllAt(copies, readPoint);
+      const held = this.#holds.later(ALL_KEYS, readPoint); // the reads may outlast the version window
+      return this.#getAllAt(copies, held).finally(() => void this.#holds.release(held.hold));
     }, this.#isBackground(snapshot));
   }
 
@@ -350,6 +356,15 @@ export class ClusterBackend implements WatchBackend {
     await this.admin.close();
     await this.#holds.releaseAll();
     await this.#end();
+  }
+
+  async #getAllAt(keys: readonly Uint8Array[], readPoint: ClusterReadPoint) {
+    const values: (Uint8Array | undefined)[] = [];
+    for (let at = 0; at < keys.length; at += GETS_AT_ONCE) {
+      const gets = keys.slice(at, at + GETS_AT_ONCE).map((key) => this.#getAt(key, readPoint));
+      values.push(...(await Promise.all(gets)));
+    }
+    return values;
   }
 
   async #getAt(key: Uint8Array, readPoint: ClusterReadPoint): Promise<Uint8Array | undefined> {

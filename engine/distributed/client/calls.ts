@@ -10,10 +10,13 @@
 //    waits behind it. That is disproved if a request is overdue when a later one gets its response.
 // 4. A rejection cancels the time that its attempt has gained, so that a large request that is
 //    rejected again and again still reaches its deadline.
+// 5. A request rests from an attempt until it is due or its times change. Only the other requests
+//    are examined at each step, so idle watches do not slow down the client.
 
 import type { NodeId } from '../../env/program.ts';
 import type { Sender } from '../../wire/outbox.ts';
 import type { DatabaseMessage, MessageOf } from '../messages.ts';
+import { type Alarm, Alarms, byOrder } from './alarms.ts';
 
 /** A request, its destination, and the handlers for its possible results. */
 export interface Call {
@@ -46,7 +49,15 @@ export interface CallOptions {
   readonly pauseTicks: number;
 }
 
+export interface Timer extends Alarm {
+  readonly run: () => void;
+}
+
 interface Pending {
+  readonly request: number;
+  order: number;
+  /** The end of the request's latest rest. */
+  atTicks: number;
   readonly call: Call;
   readonly options: CallOptions;
   readonly totalTimeoutTicks: number;
@@ -70,7 +81,11 @@ export class Calls {
   readonly #outbox: Sender<DatabaseMessage>;
   readonly #options: CallOptions;
   readonly #pending = new Map<number, Pending>();
-  #timers: { readonly atTicks: number; readonly run: () => void }[] = [];
+  /** Each pending request is either active or resting (rule 5). */
+  #active = new Set<Pending>();
+  readonly #resting = new Alarms<Pending>();
+  readonly #timers = new Alarms<Timer>();
+  #order = 0;
   #request: number;
   readonly counts = { requestsSent: 0, requestsRepeated: 0 };
   /** The last time that progress extended any request. */
@@ -91,7 +106,10 @@ export class Calls {
     options?: Partial<CallOptions>,
   ): number {
     const request = ++this.#request;
-    this.#pending.set(request, {
+    this.#add({
+      request,
+      order: 0,
+      atTicks: nowTicks,
       call,
       options: options === undefined ? this.#options : { ...this.#options, ...options },
       totalTimeoutTicks,
@@ -109,26 +127,32 @@ export class Calls {
   }
 
   /** Calls `run` after a pause. */
-  later(nowTicks: number, run: () => void, pauseTicks = this.#options.pauseTicks): void {
-    this.#timers.push({ atTicks: nowTicks + pauseTicks, run });
+  later(nowTicks: number, run: () => void, pauseTicks = this.#options.pauseTicks): Timer {
+    const timer = { order: ++this.#order, atTicks: nowTicks + pauseTicks, run };
+    this.#timers.add(timer);
+    return timer;
   }
 
   /** Cancels a call of `later`, unless it is already due. */
-  cancelLater(run: () => void): void {
-    this.#timers = this.#timers.filter((timer) => timer.run !== run);
+  cancelLater(timer: Timer): void {
+    this.#timers.delete(timer);
   }
 
   /** Sets the time of the next attempt. With Infinity, the request only awaits a late response. */
   retryAt(request: number, atTicks: number): void {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
+    this.#activate(pending);
     pending.sendAtTicks = atTicks;
     pending.sentTo = 0;
   }
 
   /** Ends a request without calling any of its handlers. */
   cancel(request: number): void {
+    const pending = this.#pending.get(request);
+    if (pending === undefined) return;
     this.#pending.delete(request);
+    if (!this.#active.delete(pending)) this.#resting.delete(pending);
   }
 
   receive(nowTicks: number, from: NodeId, message: DatabaseMessage): void {
@@ -149,9 +173,9 @@ export class Calls {
     }
     if (!call.isUrgent) this.#stopAwaiting(from, pending.firstSent, nowTicks);
     // The handler may start other requests, and must not see this one as pending.
-    this.#pending.delete(request);
+    this.cancel(request);
     if (call.responded(message, from)) return;
-    this.#pending.set(request, pending);
+    this.#add(pending);
     this.retryAt(request, nowTicks);
   }
 
@@ -169,17 +193,21 @@ export class Calls {
 
   /** Notifies the requests that are in flight to `node`. */
   unreachable(node: NodeId): void {
-    this.#stopAwaiting(node, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
+    for (const pending of this.#pending.values()) if (pending.awaited === node) pending.awaited = 0;
     for (const { call, sentTo } of this.#pending.values())
       if (sentTo === node) call.unreachable?.();
   }
 
   /** Runs the timers, attempts and deadlines that are due. */
   work(nowTicks: number): void {
-    if (this.#timers.length > 0) this.#runTimers(nowTicks);
-    for (const [request, pending] of this.#pending) {
+    if (this.#timers.nextTicks <= nowTicks)
+      for (const { run } of this.#timers.takeDue(nowTicks)) run();
+    this.#activateDue(nowTicks);
+    if (this.#active.size > 1) this.#active = new Set([...this.#active].sort(byOrder));
+    for (const pending of this.#active) {
+      const { request } = pending;
       if (nowTicks >= pending.giveUpAtTicks) {
-        this.#pending.delete(request);
+        this.cancel(request);
         pending.call.giveUp();
       } else if (nowTicks >= pending.sendAtTicks) {
         if (pending.sentTo !== 0) pending.call.timedOut?.();
@@ -195,32 +223,42 @@ export class Calls {
   }
 
   get wakeAtTicks(): number {
-    let next = Number.POSITIVE_INFINITY;
-    for (const { atTicks } of this.#timers) next = Math.min(next, atTicks);
-    for (const { sendAtTicks, giveUpAtTicks } of this.#pending.values())
+    let next = Math.min(this.#timers.nextTicks, this.#resting.nextTicks);
+    for (const { sendAtTicks, giveUpAtTicks } of this.#active)
       next = Math.min(next, sendAtTicks, giveUpAtTicks);
     return next;
   }
 
+  #add(pending: Pending): void {
+    pending.order = ++this.#order;
+    this.#pending.set(pending.request, pending);
+    this.#active.add(pending);
+  }
+
+  #activate(pending: Pending): void {
+    this.#resting.delete(pending);
+    this.#active.add(pending);
+  }
+
+  #activateDue(nowTicks: number): void {
+    if (this.#resting.nextTicks > nowTicks) return;
+    for (const pending of this.#resting.takeDue(nowTicks)) this.#active.add(pending);
+  }
+
   /** Records that the attempts at `node` before `position` and due by `ticks` are not in transit. */
   #stopAwaiting(node: NodeId, position: number, ticks: number): void {
-    for (const pending of this.#pending.values())
+    this.#activateDue(ticks);
+    for (const pending of this.#active)
       if (pending.awaited === node && pending.lastSent < position && pending.dueAtTicks <= ticks)
         pending.awaited = 0;
   }
 
   #extend(nowTicks: number, pending: Pending): void {
+    this.#activate(pending);
     this.progressAtTicks = nowTicks;
     pending.giveUpAtTicks = nowTicks + pending.totalTimeoutTicks;
     if (pending.sentTo !== 0) pending.sendAtTicks = nowTicks + pending.options.timeoutTicks;
     pending.call.progressed?.();
-  }
-
-  #runTimers(nowTicks: number): void {
-    const due = this.#timers.filter(({ atTicks }) => atTicks <= nowTicks);
-    if (due.length === 0) return;
-    this.#timers = this.#timers.filter(({ atTicks }) => atTicks > nowTicks);
-    for (const { run } of due) run();
   }
 
   #send(nowTicks: number, request: number, pending: Pending): void {
@@ -235,6 +273,8 @@ export class Calls {
     pending.lastSent = ++this.counts.requestsSent;
     pending.firstSent ||= pending.lastSent;
     if (pending.attempts++ > 0) this.counts.requestsRepeated++;
+    pending.atTicks = Math.min(pending.sendAtTicks, pending.giveUpAtTicks);
+    if (this.#active.delete(pending)) this.#resting.add(pending);
     this.#outbox.send(to, call.message(request), call.isUrgent);
   }
 }

@@ -187,12 +187,11 @@ function* waitForWrite(
     const end = (hasChanged: boolean): void => {
       if (isOver) return;
       isOver = true;
-      calls.cancelLater(timeOut);
+      calls.cancelLater(timeout);
       watch.cancel();
       resume(hasChanged);
     };
-    const timeOut = (): void => end(false);
-    calls.later(nowTicks, timeOut, untilTicks - nowTicks);
+    const timeout = calls.later(nowTicks, () => end(false), untilTicks - nowTicks);
     const watch = client.watchRange(span, readPoint, () => end(true), true);
   });
 }

@@ -42,18 +42,20 @@ export class VersionHolds {
    */
   holdNow(hold: number, done: () => void): void {
     const held = this.#holds.get(hold);
+    if (held === undefined || !this.#later.delete(held)) {
+      done();
+      return;
+    }
     const { calls, nowTicks, timeoutTicks } = this.#client;
     let isDone = false;
     const finish = (): void => {
       if (isDone) return;
       isDone = true;
-      calls.cancelLater(finish);
+      calls.cancelLater(timeout);
       done();
     };
-    if (held !== undefined && this.#later.delete(held)) {
-      calls.later(nowTicks, finish, 2 * timeoutTicks);
-      runSteps(held.take(), finish, rethrow);
-    } else done();
+    const timeout = calls.later(nowTicks, finish, 2 * timeoutTicks);
+    runSteps(held.take(), finish, rethrow);
   }
 
   get(hold: number | undefined): HeldVersion | undefined {

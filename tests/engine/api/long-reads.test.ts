@@ -157,6 +157,23 @@ test('a slow scan keeps its version, and so does a snapshot', { tags: 'extended'
   await expect(snapshot.get(nameOf(7))).rejects.toMatchObject({ code: 'FERRIS_CLOSED' });
 });
 
+test('a slow getMany keeps its version, and then releases it', { tags: 'extended' }, async () => {
+  const bank = new Bank(10);
+  await bank.fill();
+  const before = await bank.db.scan().all();
+  const network = { latency: [[1, 60 * TICKS_PER_MS, 61 * TICKS_PER_MS]] } as const;
+  bank.cluster.act({ do: 'network', options: network });
+  const startMs = bank.cluster.world.nowMs;
+  const entries = Array(150).fill(before).flat() as Entry[];
+  const values = bank.db.getMany(entries.map(([key]) => key));
+  await bank.db.get(nameOf(0));
+  await bank.db.delete(nameOf(0));
+  expect(await values).toEqual(entries.map(([, value]) => value));
+  expect(bank.cluster.world.nowMs - startMs).toBeGreaterThan(6_000);
+  bank.run(1_000);
+  expect(bank.metrics.map(({ versionsHeld }) => versionsHeld)).toEqual(Array(STORAGE).fill(0));
+});
+
 test('a scan holds its version before the loop starts, unless it has only one page', async () => {
   const bank = new Bank();
   await bank.db.batch(

@@ -1,7 +1,7 @@
-// The limits on the time that progress adds to a request.
+// The limits on the time that progress adds to a request, and the cost of waiting requests.
 
 import { expect, test } from 'vitest';
-import { Calls } from '../../../engine/distributed/client/calls.ts';
+import { type Call, Calls } from '../../../engine/distributed/client/calls.ts';
 
 const NODE = 1;
 const DEADLINE_TICKS = 1_000;
@@ -79,4 +79,40 @@ test.each([
   refuse(why);
   run(50, NODE);
   expect(events).toEqual(expected);
+});
+
+test('a request costs the same however many watches and timers are waiting', () => {
+  let comparisons = 0;
+  /** Returns a time that counts how often it is compared. */
+  function counted(ticks: number): number {
+    const read = (): number => {
+      comparisons++;
+      return ticks;
+    };
+    return { valueOf: read } as unknown as number;
+  }
+  const calls = new Calls({ send: () => {} }, { timeoutTicks: 100, pauseTicks: 10 }, 0);
+  const call: Call = {
+    message: (request) => ({ type: 'begin', request }),
+    to: () => NODE,
+    responded: () => true,
+    giveUp: () => {},
+  };
+  function costOfRequest(): number {
+    comparisons = 0;
+    const request = calls.start(1, DEADLINE_TICKS, call);
+    calls.work(counted(1));
+    calls.receive(counted(2), NODE, { type: 'begun', version: 1, timeMs: 0, request });
+    calls.work(counted(2));
+    return comparisons;
+  }
+  const costs = [10, 1000].map((count) => {
+    for (let n = 0; n < count; n++) {
+      calls.start(0, Number.POSITIVE_INFINITY, call, { timeoutTicks: 2000 });
+      calls.later(0, () => {}, 2000);
+    }
+    calls.work(0);
+    return costOfRequest();
+  });
+  expect(costs[1]).toBeLessThanOrEqual(3 * (costs[0] as number));
 });
