@@ -40,11 +40,13 @@ class Servers {
   readonly #program: string;
   readonly #argsOf: (id: number) => string[];
 
+  readonly #killAll = (): void => this.#running.forEach((child) => void child.kill('SIGKILL'));
+
   constructor(program: string, argsOf: (id: number) => string[]) {
     this.#program = program;
     this.#argsOf = argsOf;
     for (const id of IDS) this.start(id);
-    process.once('exit', () => this.#running.forEach((child) => void child.kill('SIGKILL')));
+    process.once('exit', this.#killAll);
   }
 
   start(id: number): void {
@@ -68,6 +70,7 @@ class Servers {
   }
 
   async close(): Promise<void> {
+    process.off('exit', this.#killAll);
     await Promise.all([...this.#running.keys()].map((id) => this.stop(id, 'SIGKILL')));
   }
 }
