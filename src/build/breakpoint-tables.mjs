@@ -1,19 +1,19 @@
 // Loads all tables of breakpoints (src/kit/code/breakpoint.ts) for build-code.mjs, and numbers them.
 
-import { globSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { VALUES_MAX } from '../kit/code/breakpoint.ts';
+import { findFiles } from './find-files.mjs';
 import { COMMON_TABLES, OWN_TABLES } from './instrumented-files.mjs';
 
 /** @type {import('../kit/code/breakpoint.ts').CompiledBreakpoint[]} */
 export const breakpoints = [];
 
 const common = {};
-for (const file of globSync(COMMON_TABLES).sort()) Object.assign(common, await loadTable(file));
+for (const file of findFiles(COMMON_TABLES)) Object.assign(common, await loadTable(file));
 
 const ownTables = new Map();
-for (const file of globSync(OWN_TABLES).sort())
+for (const file of findFiles(OWN_TABLES))
   ownTables.set(dirname(resolve(file)), await loadTable(file));
 
 /** Returns the breakpoints for the scenarios of a file, and the first of its directory's own. */

@@ -2,7 +2,7 @@
 // described by `ScenarioIndex` in src/kit/code/connect.ts, and the design in docs/decisions/0057.
 
 import { createHash } from 'node:crypto';
-import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { build } from 'rolldown';
 import { MUTANTS } from '../../mutants/engine/mutants.ts';
@@ -16,6 +16,7 @@ import { scenariosIn } from '../kit/play/scenario.ts';
 import { breakpoints, tableFor } from './breakpoint-tables.mjs';
 import { completionsOf } from './completions.ts';
 import { engineWithout } from './engine-without.mjs';
+import { findFiles } from './find-files.mjs';
 import { trialFiles } from './instrumented-files.mjs';
 import { packagesIn } from './notices.mjs';
 import { checkFiles } from './type-checker.ts';
@@ -35,7 +36,7 @@ const read = (path) => readFileSync(path, 'utf8');
 const pathOf = (id) => relative('.', id).replaceAll('\\', '/');
 
 const instrumented = Map.groupBy(breakpoints, ({ path }) => path);
-const scenarioFiles = [...globSync('src/chapters/**/{,*-}scenario.ts').map(pathOf), ...LABS];
+const scenarioFiles = [...findFiles('src/chapters/**/{,*-}scenario.ts'), ...LABS];
 const trials = trialFiles('.');
 
 const { output } = await build({

@@ -2,11 +2,11 @@
 // `NAME-worker.ts` is an entry point. In one build, the engine is compiled once, and the workers
 // share its chunks.
 
-import { globSync } from 'node:fs';
 import { basename } from 'node:path';
 import { build } from 'vite';
 import { checks, target, treeshake } from '../../scripts/build/target.mjs';
 import { engineWithout } from './engine-without.mjs';
+import { findFiles } from './find-files.mjs';
 import { listPackages } from './notices.mjs';
 
 /**
@@ -38,7 +38,7 @@ await build({
     modulePreload: false, // it needs a document
     reportCompressedSize: false,
     rolldownOptions: {
-      input: globSync([
+      input: findFiles([
         'src/{chapters,labs,workshop,site/search}/**/{,*-}worker.ts',
         'engine/api/worker.ts',
       ]),

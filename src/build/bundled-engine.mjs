@@ -10,10 +10,11 @@
 // 3. On the server, Node loads the bundle itself. Vite's module runner would turn each use of an
 //    import into a getter call, which slows the engine's inner loops.
 
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build } from 'rolldown';
 import { normalizePath } from 'vite';
+import { findFiles } from './find-files.mjs';
 
 const root = normalizePath(fileURLToPath(new URL('../..', import.meta.url)));
 const ENGINE = `${root}engine/`;
@@ -82,7 +83,7 @@ function engineImportsOf(file) {
 
 /** @param {string} directory @returns {Promise<Bundle>} */
 async function buildBundle(directory) {
-  const imports = globSync(IMPORTERS, { cwd: root })
+  const imports = findFiles(IMPORTERS, root)
     .map((file) => normalizePath(root + file))
     .flatMap((path) => (path === KIT ? [KIT] : engineImportsOf(path)));
   const { output } = await build({

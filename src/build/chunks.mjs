@@ -7,67 +7,79 @@
 // A module goes to the first group that matches it, so list each group after its dependencies. A page
 // that uses one module of a group loads all of it, so compare page weights after a change.
 
-const pathsOf = (paths) => new RegExp(`/(${paths.join('|')})$`.replaceAll('/', '[\\\\/]'));
+import { findFiles } from './find-files.mjs';
+
+/** Matches the IDs of the modules in some files. @param {string[]} patterns */
+function modulesOf(patterns) {
+  const paths = findFiles(patterns).map((path) => path.split('/').map(RegExp.escape));
+  return new RegExp(`(${paths.map((names) => ['', ...names].join('[\\\\/]')).join('|')})$`);
+}
 
 /** A group of these engine files and their transitive imports. */
 const ofEngine = (name, ...files) => ({
   name,
-  test: pathsOf(files.map((file) => `engine/${file}.ts`)),
+  test: modulesOf(files.map((file) => `engine/${file}.ts`)),
 });
 
 /** A group without its imports. Site files import the engine's index, and thus the whole engine. */
-const only = (name, ...paths) => ({
+const only = (name, ...patterns) => ({
   name,
-  test: pathsOf(paths),
+  test: modulesOf(patterns),
   includeDependenciesRecursively: false,
 });
 
 const groups = [
   ofEngine(
     'base',
-    'base/(assert|bytes|crc32|errors|layout|little-endian|random|varint|xoshiro)',
+    'base/{assert,bytes,crc32,errors,layout,little-endian,random,varint,xoshiro}',
     'env/program',
   ),
-  ofEngine('files', 'env/(directory|growing-bytes|header|health)'),
-  ofEngine('log', 'lsm/wal/(writer|replay)', 'lsm/durability'),
+  ofEngine('files', 'env/{directory,growing-bytes,header,health}'),
+  ofEngine('log', 'lsm/wal/{writer,replay}'),
   ofEngine('entry', 'lsm/entry', 'lsm/table/bloom'),
-  ofEngine('table', 'lsm/table/(table|writer)'),
-  ofEngine('memtable', 'lsm/(batch|describe-batch)', 'lsm/memtable/memtable'),
+  ofEngine('table', 'lsm/table/{table,writer}'),
+  ofEngine('memtable', 'lsm/{batch,describe-batch}', 'lsm/memtable/memtable'),
   ofEngine('manifest', 'lsm/manifest/manifest'),
   ofEngine('store', 'lsm/store'),
   ofEngine('faulty-files', 'env/files-traced', 'env/simulated/files-faulty'),
-  ofEngine('transaction', 'txn/(committer|retries|store-transaction)'),
+  ofEngine('transaction', 'txn/{committer,retries,store-transaction}'),
   ofEngine('simulator', 'sim/world'),
   ofEngine('configuration', 'raft/configuration'),
-  ofEngine('raft', 'replication/(name-message|server)', 'wire/(message-codec|outbox)'),
+  ofEngine('raft', 'replication/{name-message,server}', 'wire/{message-codec,outbox}'),
   ofEngine('cluster-world', 'sim/cluster-world'),
-  ofEngine('database-world', 'sim/database/database-(world|oracle)'),
+  ofEngine('database-world', 'sim/database/database-{world,oracle}'),
   only(
     'text',
     'node_modules/svelte/src/events/index.js',
-    'src/kit/ui/((Lazy|Prose).svelte|format.ts)',
-    'src/kit/play/(caption|concepts|full).ts',
-    'src/kit/page/(data-saver|idle).ts',
-    'src/kit/(worlds/nodes|draw/cluster/names).ts',
+    'src/kit/ui/{Lazy.svelte,Prose.svelte,format.ts}',
+    'src/kit/play/{caption,concepts,full}.ts',
+    'src/kit/page/{data-saver,idle}.ts',
+    'src/kit/{worlds/nodes,draw/cluster/names}.ts',
   ),
   only(
     'player',
-    'engine/(console/share-link|trace/fold|trace/recorder).ts',
-    'src/kit/events/[a-z-]+.ts',
-    'src/kit/ui/((Actions|Caption|Figure|Frame|Icon|Scrubber|SheetControls|Transport).svelte|(scrubber-marks|slider-scale|slider-layout|slider.svelte|steady.svelte|suggested-button).ts)',
+    'engine/{console/share-link,trace/fold,trace/recorder}.ts',
+    'src/kit/events/*.ts',
+    'src/kit/ui/{Actions,Caption,Figure,Frame,Icon,Scrubber,SheetControls,Transport}.svelte',
+    'src/kit/ui/{scrubber-marks,slider-scale,slider-layout,slider.svelte,steady.svelte,suggested-button}.ts',
     'src/kit/page/follow-address.ts',
     'src/kit/worlds/lsm/words.ts',
-    'src/kit/play/(action-schema|branches|history|keys|moment|motion|narration|pace|press|repeats).ts',
-    'src/kit/play/((playback|run-player|player|story).svelte|scenario|sentence|state-hash|steps).ts',
+    'src/kit/play/{action-schema,branches,history,keys,moment,motion,narration,pace,press,repeats}.ts',
+    'src/kit/play/{playback,run-player,player,story}.svelte.ts',
+    'src/kit/play/{scenario,sentence,state-hash,steps}.ts',
   ),
   only(
     'machines',
-    'src/kit/draw/((Server|Laptop).svelte|fold-labels.ts)',
+    'src/kit/draw/{Server.svelte,Laptop.svelte,fold-labels.ts}',
     'src/kit/ui/roving-stop.ts',
   ),
-  only('links', 'src/kit/(play/link|page/(carried-write|keep-run.svelte|saved-run)).ts'),
-  only('travel', 'src/kit/draw/(ramp|travel.svelte).ts', 'src/kit/ui/magnification.ts'),
-  only('cluster-state', 'src/kit/worlds/projections/cluster[a-z-]*.ts'),
+  only(
+    'links',
+    'src/kit/play/link.ts',
+    'src/kit/page/{carried-write,keep-run.svelte,saved-run}.ts',
+  ),
+  only('travel', 'src/kit/draw/{ramp,travel.svelte}.ts', 'src/kit/ui/magnification.ts'),
+  only('cluster-state', 'src/kit/worlds/projections/cluster*.ts'),
 ];
 
 /**
@@ -76,7 +88,7 @@ const groups = [
  * UI chunks, because much of the engine is never called.
  */
 const COMPILE_AT_ONCE = '//# allFunctionsCalledOnLoad\n';
-const DRAWS = pathsOf(['[^.]+[.]svelte', 'node_modules/svelte/.+']);
+const DRAWS = /\.svelte$|node_modules[\\/]svelte[\\/]/;
 
 /** @type {import('vite').Plugin} */
 export const chunks = {

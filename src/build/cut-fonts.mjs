@@ -6,10 +6,11 @@
 // 2. After the build, the generated pages are checked, and a missing character fails the build.
 // 3. A subset is a modified font under the Open Font License, so it must not have a reserved name.
 
-import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import subsetFont from 'subset-font';
+import { findFiles } from './find-files.mjs';
 
 const CSS = 'src/site/styles/fonts.css';
 const SOURCES = '{content,src,engine}/**/*.{md,mdx,ts,mjs,svelte,astro,css,json}';
@@ -34,7 +35,7 @@ function charactersIn(texts) {
 }
 
 const textsOf = (pattern, cwd) =>
-  globSync(pattern, { cwd }).map((path) => readFileSync(join(cwd, path), 'utf8'));
+  findFiles(pattern, cwd).map((path) => readFileSync(join(cwd, path), 'utf8'));
 
 /** @returns {import('astro').AstroIntegration} */
 export function cutFonts() {

@@ -3,9 +3,10 @@
 // The types are declared in engine/trace/events*.ts. An emitter is an object literal with one of
 // them as its `type`, outside that directory. tests/conventions/conventions.extended.test.ts requires one emitter for each type.
 
-import { globSync, readFileSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import ts from 'typescript';
+import { findFiles } from './find-files.mjs';
 
 /** @typedef {{ file: string, line: number }} Place `file` from the project's root, `line` from 1 */
 
@@ -16,13 +17,9 @@ import ts from 'typescript';
  */
 export function findEmitters(root) {
   const read = (file) => readFileSync(join(root, file), 'utf8');
-  const filesOf = (pattern) =>
-    globSync(pattern, { cwd: root })
-      .map((file) => file.replaceAll(sep, '/'))
-      .sort();
-  const types = filesOf('engine/trace/events*.ts').map(read).flatMap(declaredTypes);
+  const types = findFiles('engine/trace/events*.ts', root).map(read).flatMap(declaredTypes);
   const emitters = new Map(types.map((type) => [type, []]));
-  for (const file of filesOf('engine/**/*.ts')) {
+  for (const file of findFiles('engine/**/*.ts', root)) {
     const text = read(file);
     const mayEmit = text.matchAll(/type: '(.+?)'/g).some(([, type]) => emitters.has(type));
     if (!mayEmit || file.startsWith('engine/trace/')) continue;

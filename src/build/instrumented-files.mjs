@@ -1,7 +1,8 @@
 // Finds the trials and the breakpoints, which determine the files that build-code.mjs instruments.
 
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { findFiles } from './find-files.mjs';
 
 /** The tables of breakpoints for every scenario, and those for the scenarios of one directory. */
 export const COMMON_TABLES = 'src/kit/events/breakpoints/*.ts';
@@ -13,14 +14,14 @@ const read = (root, path) => readFileSync(join(root, path), 'utf8');
 
 /** @param {string} root @returns {string[]} */
 export function trialFiles(root) {
-  return globSync('src/chapters/*/*/trial.ts', { cwd: root })
-    .map((path) => path.replaceAll('\\', '/'))
-    .filter((path) => /^export const trial\b/m.test(read(root, path)));
+  return findFiles('src/chapters/*/*/trial.ts', root).filter((path) =>
+    /^export const trial\b/m.test(read(root, path)),
+  );
 }
 
 /** @param {string} root @returns {string[]} */
 export function instrumentedFiles(root) {
-  const tables = globSync([COMMON_TABLES, OWN_TABLES], { cwd: root });
+  const tables = findFiles([COMMON_TABLES, OWN_TABLES], root);
   const files = tables.flatMap((path) => read(root, path).match(LITERAL) ?? []);
   return [...new Set(files)].sort();
 }

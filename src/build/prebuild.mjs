@@ -13,6 +13,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { cachedBuild, ROOT, readInputs } from '../../scripts/build/cached-build.ts';
+import { findFiles } from './find-files.mjs';
 
 const COMMON_INPUTS = ['engine', 'scripts/build', 'src/build', 'package.json', 'tsconfig.json'];
 const FIGURE_INPUTS = ['mutants/engine', 'src/chapters', 'src/kit'];
@@ -67,7 +68,7 @@ const PARTS = {
  * @param {Part} [part]
  */
 export function prebuilt(name, { inputs, command, directory } = PARTS[name]) {
-  const sources = readInputs(ROOT, [...COMMON_INPUTS, ...inputs]);
+  const sources = readInputs(ROOT, findFiles([...COMMON_INPUTS, ...inputs], ROOT));
   const cached = cachedBuild(name, sources, (cwd, output) => {
     mkdirSync(join(cwd, directory), { recursive: true });
     writeFileSync(join(output, 'warnings'), outputOf(command, cwd));

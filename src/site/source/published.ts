@@ -1,9 +1,10 @@
 // The files that have a source page: the reading order, every file that a page links to or quotes, and every
 // file that the Code panel shows.
 
+import { findFiles } from '../../build/find-files.mjs';
 import { instrumentedFiles } from '../../build/instrumented-files.mjs';
 import { fileFormats } from '../status/engine.ts';
-import { paths, textOf } from '../status/source.ts';
+import { textOf } from '../status/source.ts';
 import { core, functionPaths } from './core.ts';
 
 const REFERENCE = /<(?:SourceLink|Listing|Fix)\s[^>]*?\bpath="([^"]+)"/g;
@@ -18,11 +19,11 @@ export function publishedFiles(): Map<string, Set<string>> {
   const files = new Map(unreferenced.map((path) => [path, new Set<string>()]));
   const refer = (slug: string, path: string) =>
     files.set(path, (files.get(path) ?? new Set<string>()).add(slug));
-  for (const page of paths('content/docs/**/*.mdx')) {
+  for (const page of findFiles('content/docs/**/*.mdx')) {
     const slug = page.replace(/^content\/docs\/|(\/index)?\.mdx$/g, '');
     for (const [, path = ''] of textOf(page).matchAll(REFERENCE)) refer(slug, path);
   }
-  for (const path of paths('src/chapters/*/*/what-if.ts'))
+  for (const path of findFiles('src/chapters/*/*/what-if.ts'))
     refer(path.split('/').slice(2, 4).join('/'), path);
   for (const { path } of (formats ??= fileFormats())) refer('start/architecture', path);
   return files;

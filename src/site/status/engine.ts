@@ -1,8 +1,9 @@
 // Extracts the engine's error codes and file formats, for the manual's tables.
 
 import ts from 'typescript';
+import { findFiles } from '../../build/find-files.mjs';
 import { ERROR_CODES, type ErrorCode, FerrisError } from '../../kit/engine.ts';
-import { nodesOf, paths, textOf, treeOf } from './source.ts';
+import { nodesOf, textOf, treeOf } from './source.ts';
 
 export interface ErrorRow {
   readonly code: string;
@@ -27,7 +28,7 @@ export interface FormatRow {
 
 /** Every file format: an object in the engine with a magic, a version and a noun. */
 export function fileFormats(): FormatRow[] {
-  const candidates = paths('engine/**/*.ts').filter((path) => textOf(path).includes('magic:'));
+  const candidates = findFiles('engine/**/*.ts').filter((path) => textOf(path).includes('magic:'));
   return candidates.flatMap((path) => {
     const rows: FormatRow[] = [];
     for (const node of nodesOf(treeOf(path))) {

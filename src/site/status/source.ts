@@ -2,15 +2,8 @@
 //
 // They only parse, because the site must build on a machine where no test has run.
 
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import ts from 'typescript';
-
-/** Returns the sorted matching paths, relative to the project root. */
-export function paths(...patterns: string[]): string[] {
-  return globSync(patterns)
-    .map((path) => path.replaceAll('\\', '/'))
-    .sort();
-}
 
 export function textOf(path: string): string {
   return readFileSync(path, 'utf8');
