@@ -7,7 +7,8 @@ import {
   type Type,
   type Symbol as TypedName,
 } from '@typescript/native/sync';
-import { findDeclaration, type SymbolName } from '../kit/code/symbols.ts';
+import type { SymbolName } from '../kit/code/breakpoint.ts';
+import { findDeclaration } from '../kit/code/symbols.ts';
 import type { KnownName } from '../kit/runner/known-names.ts';
 import { type CheckedFiles, descendantsOf } from './type-checker.ts';
 

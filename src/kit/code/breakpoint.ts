@@ -12,7 +12,12 @@
 // 2. An entry that is named after an event type is the default for a step `at` such an event.
 // 3. The build compiles the expressions into the instrumented engine, so no page imports a table.
 
-import type { SymbolName } from './symbols.ts';
+/** Names a declaration in the engine. */
+export interface SymbolName {
+  /** From the project's root, such as `engine/raft/candidate.ts`. */
+  readonly path: string;
+  readonly symbol: string;
+}
 
 export const VALUES_MAX = 3;
 

@@ -2,6 +2,7 @@
 // them into one script, and calls the session (session.ts) that the script starts in a worker.
 
 import { WorkerClient, WorkerError } from '../page/worker-client.ts';
+import type { SymbolName } from './breakpoint.ts';
 import {
   type CodeEngine,
   type Editable,
@@ -10,7 +11,6 @@ import {
   type FunctionSource,
 } from './protocol.ts';
 import type { Progress, SessionCalls, Setup } from './session.ts';
-import type { SymbolName } from './symbols.ts';
 
 /** An edited engine that is silent for this long is stopped. */
 const SILENCE_MS_MAX = 10_000;

@@ -1,9 +1,9 @@
 // The functions that an instrumented module (instrument.ts) calls, and the linker that substitutes
 // an edited module for the original.
 
+import type { SymbolName } from './breakpoint.ts';
 import { Guard } from './guard.ts';
 import type { Frame } from './recording.ts';
-import type { SymbolName } from './symbols.ts';
 import { watch } from './watch.ts';
 
 /** An instrumented function. */

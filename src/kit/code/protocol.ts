@@ -2,8 +2,7 @@
 
 import type { History, Run } from '../play/history.ts';
 import type { AnyAction, AnyEvent } from '../play/scenario.ts';
-import type { Breakpoints, CompiledBreakpoint } from './breakpoint.ts';
-import type { SymbolName } from './symbols.ts';
+import type { Breakpoints, CompiledBreakpoint, SymbolName } from './breakpoint.ts';
 import type { Failure } from './trial.ts';
 
 /** The source of a function, including its doc comment. */

@@ -6,9 +6,8 @@
 //
 // A later hit in a request's window replaces an earlier one, unless the request wants the first.
 
-import type { Watch } from './breakpoint.ts';
+import type { SymbolName, Watch } from './breakpoint.ts';
 import type { Call, CallRequest } from './protocol.ts';
-import type { SymbolName } from './symbols.ts';
 import { valueText } from './value-text.ts';
 
 /** A compiled expression of a breakpoint. */

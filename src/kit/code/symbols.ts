@@ -5,13 +5,7 @@
 
 import { type AnyNode, boundNames, lineAt } from '../runner/syntax-tree.ts';
 import { parse } from '../runner/without-types.ts';
-
-/** Names a declaration in the engine. */
-export interface SymbolName {
-  /** From the project's root, such as `engine/raft/candidate.ts`. */
-  readonly path: string;
-  readonly symbol: string;
-}
+import type { SymbolName } from './breakpoint.ts';
 
 /** A declaration, in whole lines. Lines are 1-based and inclusive. */
 export interface Declaration {

@@ -6,7 +6,7 @@
 import type { Random } from '../engine.ts';
 import type { Run } from '../play/history.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../play/scenario.ts';
-import type { SymbolName } from './symbols.ts';
+import type { SymbolName } from './breakpoint.ts';
 
 /** An edit that the reader can apply with one press. */
 export interface Experiment {

@@ -1,8 +1,9 @@
 <script lang="ts">
 // A table of client requests, the servers contacted and the responses, newest first.
 
-import { letterOf, msText, operationText } from '../worlds/nodes.ts';
+import { letterOf, msText } from '../worlds/nodes.ts';
 import type { OperationView } from '../worlds/projections/cluster-clients.ts';
+import { operationText } from '../worlds/raft/labels.ts';
 
 interface Props {
   operations: readonly OperationView[];

@@ -2,9 +2,9 @@
 // The sheet of a space-time diagram: bands, messages and a ruler for one time interval, translated
 // as a whole to the visible position.
 import type { Snippet } from 'svelte';
-import { messageText } from '../worlds/nodes.ts';
 import type { ClusterState } from '../worlds/projections/cluster.ts';
 import type { MessageView } from '../worlds/projections/cluster-network.ts';
+import { messageText } from '../worlds/raft/labels.ts';
 import type { Selection } from './cluster-selection.ts';
 import { nearestLine } from './nearest-line.ts';
 import { rove } from './roving.ts';

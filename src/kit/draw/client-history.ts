@@ -1,7 +1,8 @@
 // Pure layout functions for ClientHistory.svelte, which draws client operations as bars over time.
 
-import { letterOf, operationText } from '../worlds/nodes.ts';
+import { letterOf } from '../worlds/nodes.ts';
 import type { OperationView } from '../worlds/projections/cluster-clients.ts';
+import { operationText } from '../worlds/raft/labels.ts';
 
 export interface HistoryBar {
   readonly id: number;

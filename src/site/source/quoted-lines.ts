@@ -1,6 +1,7 @@
 // Selects the lines of a function that a listing shows.
 
-import { findDeclaration, type SymbolName } from '../../kit/code/symbols.ts';
+import type { SymbolName } from '../../kit/code/breakpoint.ts';
+import { findDeclaration } from '../../kit/code/symbols.ts';
 
 /** A longer doc comment is a contract for callers, and would outweigh an excerpt. */
 const DOC_LINES_MAX = 5;

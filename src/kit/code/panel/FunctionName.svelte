@@ -3,8 +3,8 @@
 <script lang="ts">
 // The heading of the Code panel: a function's name, and its file as a link to the source page.
 import type { Snippet } from 'svelte';
+import type { SymbolName } from '../breakpoint.ts';
 import { sourceUrl } from '../source-url.ts';
-import type { SymbolName } from '../symbols.ts';
 
 let { name, children }: { name: SymbolName | undefined; children?: Snippet } = $props();
 </script>

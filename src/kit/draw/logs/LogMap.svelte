@@ -8,12 +8,13 @@
 import type { Snippet } from 'svelte';
 import { rovingStop } from '../../ui/roving-stop.ts';
 import { short } from '../../worlds/lsm/words.ts';
-import { faultText, isLearner, letterOf, nodeText } from '../../worlds/nodes.ts';
+import { letterOf } from '../../worlds/nodes.ts';
 import { type ClusterState, nodeOf } from '../../worlds/projections/cluster.ts';
 import type { OperationView } from '../../worlds/projections/cluster-clients.ts';
 import type { MessageView } from '../../worlds/projections/cluster-network.ts';
 import type { NodeView } from '../../worlds/projections/cluster-node.ts';
 import { type Contents, contentsOfRequest } from '../../worlds/raft/entries.ts';
+import { faultText, isLearner, nodeText } from '../../worlds/raft/labels.ts';
 import type { Selection } from '../cluster-selection.ts';
 import { foldLabels } from '../fold-labels.ts';
 import Card from '../lsm/Card.svelte';

@@ -1,8 +1,8 @@
 <script lang="ts">
 // The links and messages of LogMap.svelte. A message that carries a write looks like its entry.
 import '../../styles/cluster.css';
-import { messageText } from '../../worlds/nodes.ts';
 import type { ClusterState } from '../../worlds/projections/cluster.ts';
+import { messageText } from '../../worlds/raft/labels.ts';
 import Card from '../lsm/Card.svelte';
 import type { Link } from '../raft-view.ts';
 import { linksOf, type Parcel, pathOf, spotOf } from './traffic.ts';

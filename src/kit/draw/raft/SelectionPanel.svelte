@@ -3,9 +3,10 @@
 
 import type { AnyPlayer } from '../../play/player.svelte.ts';
 import Actions from '../../ui/Actions.svelte';
-import { letterOf, msText, nodeText } from '../../worlds/nodes.ts';
+import { letterOf, msText } from '../../worlds/nodes.ts';
 import { type ClusterState, nodeOf } from '../../worlds/projections/cluster.ts';
 import type { ClusterAction } from '../../worlds/raft/actions.ts';
+import { nodeText } from '../../worlds/raft/labels.ts';
 import type { Selection } from '../cluster-selection.ts';
 import { buttonsFor } from './selection-buttons.ts';
 

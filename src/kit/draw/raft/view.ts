@@ -1,17 +1,16 @@
 // Converts the state of the engine's Raft cluster to the view that RaftCluster.svelte draws.
 
-import {
-  faultText,
-  isLearner,
-  letterOf,
-  messageText,
-  nameOf,
-  nodeText,
-  operationText,
-} from '../../worlds/nodes.ts';
+import { letterOf, nameOf } from '../../worlds/nodes.ts';
 import type { ClusterState } from '../../worlds/projections/cluster.ts';
 import type { MessageView } from '../../worlds/projections/cluster-network.ts';
 import type { NodeView } from '../../worlds/projections/cluster-node.ts';
+import {
+  faultText,
+  isLearner,
+  messageText,
+  nodeText,
+  operationText,
+} from '../../worlds/raft/labels.ts';
 import { confirmsEntries } from '../../worlds/raft/scene.ts';
 import {
   type DrawnClient,

@@ -8,8 +8,8 @@ import {
 } from '../../../../src/kit/draw/raft-layout.ts';
 import { bandsOf, lanePlace, MessageLayout, ticksOf } from '../../../../src/kit/draw/space-time.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { operationText } from '../../../../src/kit/worlds/nodes.ts';
 import { enterTerm, win } from '../../../../src/kit/worlds/projections/cluster-terms.ts';
+import { operationText } from '../../../../src/kit/worlds/raft/labels.ts';
 import { clusterScenario } from '../../../../src/kit/worlds/raft/scenario.ts';
 import { groupsOf } from '../../../../src/kit/worlds/raft/sides.ts';
 
