@@ -26,7 +26,7 @@ const RECORDED = [...SNAPSHOT_TESTS, 'content/recorded/**', 'tests/fixtures/gold
 const LINK_TESTS = [
   'tests/compatibility/links.extended.test.ts',
   'tests/compatibility/challenges.test.ts',
-  'tests/site/kit/worlds/cluster-links.test.ts',
+  'tests/site/systems/raft/links.test.ts',
 ];
 const MUTANT_TESTS = ['tests/scripts/mutant-edits.test.ts'];
 /** These measurements take minutes, so they are recorded only if their path is given. */

@@ -20,7 +20,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { parseArguments, positiveInteger, usageError } from '../../scripts/arguments.mjs';
-import type { Harness } from '../../src/kit/runner/harness.ts';
+import type { Harness } from '../../src/tools/runner/harness.ts';
 import { raftHarnessOf } from '../../src/workshop/raft/checks.ts';
 import { describeReplay } from '../../src/workshop/raft/figure/describe.ts';
 import { mutantsOf } from '../storage-workshop/mutate.ts';

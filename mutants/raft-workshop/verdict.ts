@@ -1,7 +1,7 @@
 // Judges a program in Node.js, and stops at its first failing case.
 
-import type { Harness } from '../../src/kit/runner/harness.ts';
-import { programOf } from '../../src/kit/runner/program-in-node.ts';
+import type { Harness } from '../../src/tools/runner/harness.ts';
+import { programOf } from '../../src/tools/runner/program-in-node.ts';
 import { type Check, checksOf } from '../../src/workshop/raft/judge/cases.ts';
 import type { Replay } from '../../src/workshop/raft/judge/replay.ts';
 import { findViolation } from '../../src/workshop/raft/judge/search.ts';

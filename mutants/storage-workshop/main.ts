@@ -8,8 +8,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseArguments, usageError } from '../../scripts/arguments.mjs';
-import type { Case } from '../../src/kit/runner/harness.ts';
-import { programOf } from '../../src/kit/runner/program-in-node.ts';
+import type { Case } from '../../src/tools/runner/harness.ts';
+import { programOf } from '../../src/tools/runner/program-in-node.ts';
 import { harnessOf, STEPS } from '../../src/workshop/checks/harness.ts';
 import { type Mutant, mutantsOf } from './mutate.ts';
 import { sizeBugsOf } from './size-bugs.ts';

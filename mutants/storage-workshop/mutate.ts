@@ -1,8 +1,8 @@
 // Generates mutants of a program from its syntax tree. Each mutant has one small change: an
 // operator, a condition, a constant, or a removed statement, call or argument.
 
-import { type AnyNode, lineAt } from '../../src/kit/runner/syntax-tree.ts';
-import { withoutTypes } from '../../src/kit/runner/without-types.ts';
+import { type AnyNode, lineAt } from '../../src/tools/runner/syntax-tree.ts';
+import { withoutTypes } from '../../src/tools/runner/without-types.ts';
 
 export interface Mutant {
   /** The enclosing declaration and the change, such as `isIn: key < to → key <= to`. */

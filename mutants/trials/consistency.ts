@@ -5,7 +5,7 @@ import { trial as election } from '../../src/chapters/distribution/election/tria
 import { trial as replication } from '../../src/chapters/distribution/replication/trial.ts';
 import { trial as mvcc } from '../../src/chapters/transactions/mvcc/trial.ts';
 import { trial as serializable } from '../../src/chapters/transactions/serializable/trial.ts';
-import type { AnyTrial } from '../../src/kit/code/trial.ts';
+import type { AnyTrial } from '../../src/kit/play/trial.ts';
 
 export type Change = readonly [find: string | RegExp, replace: string];
 

@@ -5,7 +5,7 @@ import { trial as acknowledgedWrites } from '../../src/chapters/durability/ackno
 import { trial as logBytes } from '../../src/chapters/durability/log-bytes/trial.ts';
 import { trial as compaction } from '../../src/chapters/tree/compaction/trial.ts';
 import { trial as readPath } from '../../src/chapters/tree/read-path/trial.ts';
-import type { AnyTrial } from '../../src/kit/code/trial.ts';
+import type { AnyTrial } from '../../src/kit/play/trial.ts';
 
 export type Substitution = readonly [find: string | RegExp, replace: string];
 

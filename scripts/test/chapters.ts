@@ -31,8 +31,8 @@ const BOOK_WIDE = [
 
 /** The files outside `DIRECTORY` that have tests for individual pages. */
 const PER_PAGE = [
-  `tests/{advice,site/pages,site/kit}/${TESTS}`,
-  'tests/site/kit/{code/connect,console/every-scenario,play/presses,runner/code}.*test.ts',
+  `tests/{advice,site/pages,site/kit,site/systems,site/tools}/${TESTS}`,
+  'tests/site/{kit/play/presses,tools/{code/connect,console/every-scenario,runner/code}}.*test.ts',
   'tests/compatibility/links.*test.ts',
 ];
 

@@ -1,12 +1,12 @@
-// Loads all tables of breakpoints (src/kit/code/breakpoint.ts) for build-code.mjs, and numbers them.
+// Loads all tables of breakpoints (src/kit/play/breakpoint.ts) for build-code.mjs, and numbers them.
 
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { VALUES_MAX } from '../kit/code/breakpoint.ts';
+import { VALUES_MAX } from '../kit/play/breakpoint.ts';
 import { findFiles } from './find-files.mjs';
 import { COMMON_TABLES, OWN_TABLES } from './instrumented-files.mjs';
 
-/** @type {import('../kit/code/breakpoint.ts').CompiledBreakpoint[]} */
+/** @type {import('../kit/play/breakpoint.ts').CompiledBreakpoint[]} */
 export const breakpoints = [];
 
 const common = {};
@@ -33,7 +33,7 @@ async function loadTable(file) {
   );
 }
 
-/** @param {import('../kit/code/breakpoint.ts').Breakpoint} breakpoint */
+/** @param {import('../kit/play/breakpoint.ts').Breakpoint} breakpoint */
 function add(breakpoint) {
   if (breakpoint.values.length > VALUES_MAX)
     throw new Error(`a breakpoint in ${breakpoint.symbol} has more than ${VALUES_MAX} values`);

@@ -1,5 +1,5 @@
 // Builds the instrumented engine and the scenarios into dist/, for prebuild.mjs. The layout is
-// described by `ScenarioIndex` in src/kit/code/connect.ts, and the design in docs/decisions/0057.
+// described by `ScenarioIndex` in src/tools/code/connect.ts, and the design in docs/decisions/0057.
 
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -9,10 +9,10 @@ import { MUTANTS } from '../../mutants/engine/mutants.ts';
 import { STORAGE_MUTANTS } from '../../mutants/engine/storage.ts';
 import { TRANSACTION_MUTANTS } from '../../mutants/engine/transactions.ts';
 import { checks, target, treeshake } from '../../scripts/build/target.mjs';
-import { loaderOf } from '../kit/code/connect.ts';
-import { instrument } from '../kit/code/instrument.ts';
-import { declarationsIn, findDeclaration, textOf } from '../kit/code/symbols.ts';
 import { scenariosIn } from '../kit/play/scenario.ts';
+import { loaderOf } from '../tools/code/connect.ts';
+import { instrument } from '../tools/code/instrument.ts';
+import { declarationsIn, findDeclaration, textOf } from '../tools/code/symbols.ts';
 import { breakpoints, tableFor } from './breakpoint-tables.mjs';
 import { completionsOf } from './completions.ts';
 import { engineWithout } from './engine-without.mjs';
@@ -21,15 +21,15 @@ import { trialFiles } from './instrumented-files.mjs';
 import { packagesIn } from './notices.mjs';
 import { checkFiles } from './type-checker.ts';
 
-const SESSION = 'src/kit/code/session.ts';
-const COMPILER = 'src/kit/code/instrument.ts';
-const LINKER = resolve('src/kit/code/probes.ts');
+const SESSION = 'src/tools/code/session.ts';
+const COMPILER = 'src/tools/code/instrument.ts';
+const LINKER = resolve('src/tools/code/probes.ts');
 const LABS = [
   'src/labs/challenges/all-scenarios.ts',
   'src/labs/transactions/scenario.ts',
   'src/labs/world/scenario.ts',
   'src/labs/world/swarm.ts',
-  'src/kit/worlds/lsm/scenario.ts',
+  'src/systems/store/lsm/scenario.ts',
 ];
 
 const read = (path) => readFileSync(path, 'utf8');
@@ -146,7 +146,7 @@ function writeSource(path) {
   return name;
 }
 
-/** @param {import('../kit/code/trial.ts').AnyTrial} trial */
+/** @param {import('../kit/play/trial.ts').AnyTrial} trial */
 function editableOf({ editable: { path, symbol }, experiments, checks }, opening) {
   if (opening?.path !== path || opening.symbol !== symbol)
     throw new Error(`${symbol} is editable, so the chapter's first breakpoint must be in it`);

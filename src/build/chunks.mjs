@@ -51,10 +51,9 @@ const groups = [
   only(
     'text',
     'node_modules/svelte/src/events/index.js',
-    'src/kit/ui/{Lazy.svelte,Prose.svelte,format.ts}',
-    'src/kit/play/{caption,concepts,full}.ts',
-    'src/kit/page/{data-saver,idle}.ts',
-    'src/kit/{worlds/nodes,draw/cluster/names}.ts',
+    'src/kit/ui/{Lazy,Prose}.svelte',
+    'src/kit/text/{caption,concepts,format,names,nodes}.ts',
+    'src/kit/play/{data-saver,full,idle}.ts',
   ),
   only(
     'player',
@@ -62,11 +61,11 @@ const groups = [
     'src/kit/events/*.ts',
     'src/kit/ui/{Actions,Caption,Figure,Frame,Icon,Scrubber,SheetControls,Transport}.svelte',
     'src/kit/ui/{scrubber-marks,slider-scale,slider-layout,slider.svelte,steady.svelte,suggested-button}.ts',
-    'src/kit/page/follow-address.ts',
-    'src/kit/worlds/lsm/words.ts',
+    'src/kit/text/sentence.ts',
+    'src/systems/store/lsm/words.ts',
     'src/kit/play/{action-schema,branches,history,keys,moment,motion,narration,pace,press,repeats}.ts',
     'src/kit/play/{playback,run-player,player,story}.svelte.ts',
-    'src/kit/play/{scenario,sentence,state-hash,steps}.ts',
+    'src/kit/play/{follow-address,scenario,state-hash,steps}.ts',
   ),
   only(
     'machines',
@@ -79,7 +78,7 @@ const groups = [
     'src/kit/page/{carried-write,keep-run.svelte,saved-run}.ts',
   ),
   only('travel', 'src/kit/draw/{ramp,travel.svelte}.ts', 'src/kit/ui/magnification.ts'),
-  only('cluster-state', 'src/kit/worlds/projections/cluster*.ts'),
+  only('raft-state', 'src/systems/raft/projection/*.ts'),
 ];
 
 /**

@@ -7,9 +7,9 @@ import {
   type Type,
   type Symbol as TypedName,
 } from '@typescript/native/sync';
-import type { SymbolName } from '../kit/code/breakpoint.ts';
-import { findDeclaration } from '../kit/code/symbols.ts';
-import type { KnownName } from '../kit/runner/known-names.ts';
+import type { SymbolName } from '../kit/play/breakpoint.ts';
+import { findDeclaration } from '../tools/code/symbols.ts';
+import type { KnownName } from '../tools/runner/known-names.ts';
 import { type CheckedFiles, descendantsOf } from './type-checker.ts';
 
 /** The number of dots in the longest expression that is certain to be completed. */

@@ -18,7 +18,7 @@ const PACKAGES = /^[\w@-]+(\/|$)/;
 const ENTRIES = {
   'virtual:engine-without': 'engine/sim/swarm-world.ts',
   'virtual:database-without': 'engine/sim/database/deployment.ts',
-  'virtual:store-without': 'src/kit/worlds/lsm/world.ts',
+  'virtual:store-without': 'src/systems/store/lsm/world.ts',
 };
 const filter = { id: /virtual:((engine|database|store)-without\/|mutant-count)/ };
 

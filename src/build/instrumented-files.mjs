@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { findFiles } from './find-files.mjs';
 
 /** The tables of breakpoints for every scenario, and those for the scenarios of one directory. */
-export const COMMON_TABLES = 'src/kit/events/breakpoints/*.ts';
+export const COMMON_TABLES = 'src/{kit/play,systems/*}/common-breakpoints.ts';
 export const OWN_TABLES = 'src/**/breakpoints.ts';
 
 const LITERAL = /(?<=')(?:engine|src)\/[^']+\.ts(?=')/g;

@@ -16,7 +16,7 @@ import { cachedBuild, ROOT, readInputs } from '../../scripts/build/cached-build.
 import { findFiles } from './find-files.mjs';
 
 const COMMON_INPUTS = ['engine', 'scripts/build', 'src/build', 'package.json', 'tsconfig.json'];
-const FIGURE_INPUTS = ['mutants/engine', 'src/chapters', 'src/kit'];
+const FIGURE_INPUTS = ['mutants/engine', 'src/{chapters,kit,systems,tools}'];
 
 /**
  * @typedef {object} Part

@@ -25,7 +25,7 @@ export function reloadOnEdit() {
       'astro:config:setup': ({ command, injectScript, updateConfig }) => {
         if (command !== 'dev') return;
         updateConfig({ vite: { plugins: [plugin] } });
-        injectScript('page', "import '/src/kit/code/panel/reopen.ts';");
+        injectScript('page', "import '/src/tools/code/panel/reopen.ts';");
       },
     },
   };

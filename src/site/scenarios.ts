@@ -2,8 +2,8 @@
 // an export of `scenario.ts` or `*-scenario.ts`, in the directory that has its page's path.
 
 import { type AnyScenario, scenariosIn } from '../kit/play/scenario.ts';
-import { storageLab } from '../kit/worlds/lsm/scenario.ts';
 import { transactionLab } from '../labs/transactions/scenario.ts';
+import { storageLab } from '../systems/store/lsm/scenario.ts';
 
 export interface PageScenario {
   /** The page's path relative to the base, such as `tree/memtable`. */

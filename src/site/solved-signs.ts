@@ -3,7 +3,7 @@
 // An exercise ID starts with the last segment of its page's URL, so the stored progress is
 // sufficient. This script runs on every page and loads no exercise code.
 
-import { PROGRESS_EVENT, PROGRESS_KEY } from '../kit/exercise/progress-key.ts';
+import { PROGRESS_EVENT, PROGRESS_KEY } from '../kit/page/progress-key.ts';
 
 /** Counts solved exercises, keyed by the last segment of the page's URL. */
 async function solvedByPage(): Promise<Map<string, number>> {

@@ -2,7 +2,7 @@
 // The exercise for one step of the storage workshop, in which the reader extends their own store.
 //
 //     <Step number={3} hints={['...', '...']} client:use>The task.</Step>
-import { FILE_NAMES } from '../kit/runner/file-names.ts';
+import { FILE_NAMES } from '../tools/runner/file-names.ts';
 import StepExercise from './StepExercise.svelte';
 import { solutionOf } from './solutions.ts';
 import { workshopSteps } from './steps.ts';

@@ -6,9 +6,9 @@
 import { onMount, type Snippet } from 'svelte';
 import { on } from 'svelte/events';
 import { progress } from '../kit/exercise/progress-store.svelte.ts';
-import CodeExercise from '../kit/runner/CodeExercise.svelte';
-import { codeVerdict } from '../kit/runner/code-verdict.ts';
-import type { CodeReport } from '../kit/runner/harness.ts';
+import CodeExercise from '../tools/runner/CodeExercise.svelte';
+import { codeVerdict } from '../tools/runner/code-verdict.ts';
+import type { CodeReport } from '../tools/runner/harness.ts';
 import CodeTools from './CodeTools.svelte';
 import StartNote from './StartNote.svelte';
 import StepRules from './StepRules.svelte';

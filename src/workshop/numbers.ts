@@ -1,7 +1,7 @@
 // Figures quoted on the workshop pages, measured by running the solutions at build time.
 
-import type { Program } from '../kit/runner/harness.ts';
-import { programOf } from '../kit/runner/program-in-node.ts';
+import type { Program } from '../tools/runner/harness.ts';
+import { programOf } from '../tools/runner/program-in-node.ts';
 import { flush, many } from './checks/tables.ts';
 import { type Cost, measured } from './judge/costs.ts';
 import { compact, get } from './judge/lives.ts';

@@ -2,9 +2,9 @@
 // raft/RaftStep.svelte each define one, so that a page loads only its own workshop's solutions.
 
 import type { Snippet } from 'svelte';
-import type { Caption } from '../kit/play/caption.ts';
-import type { KnownName } from '../kit/runner/known-names.ts';
-import type { ReplayLoader } from '../kit/runner/replay-loader.ts';
+import type { Caption } from '../kit/text/caption.ts';
+import type { KnownName } from '../tools/runner/known-names.ts';
+import type { ReplayLoader } from '../tools/runner/replay-loader.ts';
 import type { WorkshopStep } from './steps.ts';
 import type { WorkshopName } from './versions.ts';
 

@@ -2,7 +2,7 @@
 // real server. Each test is named after the page that makes the statement.
 
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { shopStatements } from '../../src/kit/worlds/sql/shop.ts';
+import { shopStatements } from '../../src/systems/sql/shop.ts';
 import { outcome, POSTGRES_BIN, Postgres, type Session } from './postgres.ts';
 
 const SHOP = shopStatements({ customers: 200, orders: 10_000 }).join(';');

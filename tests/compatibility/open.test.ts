@@ -29,7 +29,7 @@ import { MAP_MACHINE } from '../../engine/teaching/raft-kv/map-machine.ts';
 import type { ReplicaView } from '../../engine/teaching/raft-kv/replica.ts';
 import { storeMachine } from '../../engine/teaching/raft-kv/store-machine.ts';
 import { parseProgress, parseProgressFile } from '../../src/kit/exercise/progress.ts';
-import type { Harness } from '../../src/kit/runner/harness.ts';
+import type { Harness } from '../../src/tools/runner/harness.ts';
 import { byCode } from '../site/chapters/answers/table.ts';
 import { importFrom } from './checkout.ts';
 import { copyFixture, fixtureNames, releasesWith } from './fixtures.ts';

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { outDir } from '../../scripts/build/address.mjs';
-import { PROGRESS_KEY } from '../../src/kit/exercise/progress-key.ts';
+import { PROGRESS_KEY } from '../../src/kit/page/progress-key.ts';
 import { scriptOf } from '../../src/kit/play/history.ts';
 import { encodeLink } from '../../src/kit/play/link.ts';
 import { scenarios } from '../support/browser/scenarios.ts';

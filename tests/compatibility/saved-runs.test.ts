@@ -7,10 +7,10 @@ import { savedRun } from '../../src/kit/page/saved-run.ts';
 import { run } from '../../src/kit/play/history.ts';
 import { decodeLink } from '../../src/kit/play/link.ts';
 import type { AnyScenario } from '../../src/kit/play/scenario.ts';
-import { storageLab } from '../../src/kit/worlds/lsm/scenario.ts';
 import { Recording, sqlLab } from '../../src/labs/sql/scenario.ts';
 import { transactionLab } from '../../src/labs/transactions/scenario.ts';
 import { clusterOfSize, clusters } from '../../src/labs/world/scenario.ts';
+import { storageLab } from '../../src/systems/store/lsm/scenario.ts';
 import { readFixture, releasesWith, releasesWithDistinct } from './fixtures.ts';
 import { contentsOf } from './link-version.ts';
 

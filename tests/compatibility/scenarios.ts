@@ -8,14 +8,9 @@ import { importFrom } from './checkout.ts';
 /** The scenarios that the modules of a checkout export. */
 export async function scenariosIn(checkout: string): Promise<Map<string, AnyScenario>> {
   const found = new Map<string, AnyScenario>();
-  // Older releases keep their figures in src/figures, src/widgets and src/exercise.
-  const pattern = [
-    'src/{chapters,kit/worlds,figures,labs}/**/*.ts',
-    'src/{widgets,exercise}/*/*.ts',
-  ];
-  for (const path of globSync(pattern, { cwd: checkout }).sort()) {
+  for (const path of globSync('src/{chapters,systems,labs}/**/*.ts', { cwd: checkout }).sort()) {
     // These modules run simulations or need a browser as soon as they are imported.
-    if (/worker|svelte|facts|harness|predictions/.test(path)) continue;
+    if (/worker|svelte|facts|harness|predictions|\bdraw\b/.test(path)) continue;
     const module: Record<string, unknown> = await importFrom(checkout, path).catch(() => ({}));
     for (const value of Object.values(module))
       if (isScenario(value) && !found.has(value.id)) found.set(value.id, value);

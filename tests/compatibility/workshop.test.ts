@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { firstFailure } from '../../mutants/raft-workshop/verdict.ts';
 import { parseProgress } from '../../src/kit/exercise/progress.ts';
-import type { Program } from '../../src/kit/runner/harness.ts';
-import { programOf } from '../../src/kit/runner/program-in-node.ts';
+import type { Program } from '../../src/tools/runner/harness.ts';
+import { programOf } from '../../src/tools/runner/program-in-node.ts';
 import { harnessOf } from '../../src/workshop/checks/harness.ts';
 import { flush, many, SORTED } from '../../src/workshop/checks/tables.ts';
 import { straight } from '../../src/workshop/judge/cases.ts';

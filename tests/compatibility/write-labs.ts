@@ -2,9 +2,9 @@
 // consoles and the swarm. write.ts calls it.
 
 import type { AnyScenario } from '../../src/kit/play/scenario.ts';
-import type { LsmAction } from '../../src/kit/worlds/lsm/world.ts';
 import type { LiveMoment } from '../../src/labs/live/run/live-link.ts';
 import type { Preset } from '../../src/labs/transactions/presets.ts';
+import type { LsmAction } from '../../src/systems/store/lsm/world.ts';
 import { importFrom } from './checkout.ts';
 import { scenariosIn } from './scenarios.ts';
 
@@ -38,7 +38,7 @@ interface LabRun {
 
 /** Returns a run with every action of the storage lab. */
 export async function storageLabRun(checkout: string): Promise<LabRun> {
-  const { storageLab } = await importFrom(checkout, 'src/kit/worlds/lsm/scenario.ts');
+  const { storageLab } = await importFrom(checkout, 'src/systems/store/lsm/scenario.ts');
   return labRun(checkout, storageLab, STORAGE_ACTIONS, { do: 'cut' });
 }
 
@@ -99,10 +99,7 @@ export async function raftLinks(checkout: string): Promise<Record<string, string
 export async function raftLabLinks(checkout: string): Promise<Record<string, string>> {
   const { clusterOfSize } = await importFrom(checkout, 'src/labs/world/scenario.ts');
   const { PRESETS } = await importFrom(checkout, 'src/labs/world/presets.ts');
-  const { request, crash, restart, WAIT } = await importFrom(
-    checkout,
-    'src/kit/worlds/raft/moves.ts',
-  );
+  const { request, crash, restart, WAIT } = await importFrom(checkout, 'src/systems/raft/moves.ts');
   const moves = [
     request(1, 'crab', 'red'),
     crash(5),

@@ -226,7 +226,7 @@ const ENTRY_POINTS = [
   /^engine\/(conformance|sql\/transfer\/load)\/index\.ts$/,
   /^engine\/sql\/adapters\/(drizzle|kysely)\.ts$/,
   /^src\/workshop\/(start\.ts|(raft\/)?solutions\/|project\/(files\/|(raft-)?judge\.ts))/,
-  /^src\/(kit\/code\/(probes|session)|labs\/challenges\/all-scenarios)\.ts$/,
+  /^src\/(tools\/code\/(probes|session)|labs\/challenges\/all-scenarios)\.ts$/,
   /^src\/chapters\/[^/]+\/[^/]+\/trial\.ts$/,
 ];
 

@@ -18,7 +18,7 @@ import {
 import { CONSISTENCY_TRIALS } from '../../mutants/trials/consistency.ts';
 import { STORAGE_TRIALS } from '../../mutants/trials/storage.ts';
 import { STORAGE_BUGS } from '../../mutants/trials/storage-bugs.ts';
-import { findDeclaration, textOf } from '../../src/kit/code/symbols.ts';
+import { findDeclaration, textOf } from '../../src/tools/code/symbols.ts';
 
 function expectApplicable(directory: string, problems: readonly string[]): void {
   if (problems.length > 0)

@@ -4,9 +4,9 @@
 
 import { planCue } from '../../src/kit/cue/cue.ts';
 import { Fold } from '../../src/kit/engine.ts';
-import { captionOf, captionText } from '../../src/kit/play/caption.ts';
 import { Narration } from '../../src/kit/play/narration.ts';
 import type { AnyAction, AnyEvent, AnyScenario, Scenario } from '../../src/kit/play/scenario.ts';
+import { captionOf, captionText } from '../../src/kit/text/caption.ts';
 
 /** A position in a run. The default is the end of the last action. */
 export interface Position<A> {

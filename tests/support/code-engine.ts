@@ -1,9 +1,9 @@
-// Opens the instrumented engine in Node, as src/kit/code/open-engine.ts does in a browser.
+// Opens the instrumented engine in Node, as src/tools/code/open-engine.ts does in a browser.
 
 import { Worker as Thread } from 'node:worker_threads';
 import { prebuilt } from '../../src/build/prebuild.mjs';
-import { connect } from '../../src/kit/code/connect.ts';
-import type { CodeEngine } from '../../src/kit/code/protocol.ts';
+import { connect } from '../../src/tools/code/connect.ts';
+import type { CodeEngine } from '../../src/tools/code/protocol.ts';
 
 /** Gives a thread the globals of a web worker. */
 const PRELUDE = `const { parentPort, workerData } = require('node:worker_threads');

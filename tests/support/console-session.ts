@@ -6,10 +6,10 @@ import ts from 'typescript';
 import { onTestFinished, vi } from 'vitest';
 import type { PageFigure } from '../../engine/console/figure/page-figure.ts';
 import * as engine from '../../engine/index.ts';
-import { detachedHandleOf } from '../../src/kit/console/handles.ts';
 import type { AnyPlayer } from '../../src/kit/play/player.svelte.ts';
 import { defineConsole } from '../../src/site/console-global.ts';
 import { scopeOf } from '../../src/site/console-sample/scratch-console.ts';
+import { detachedHandleOf } from '../../src/tools/console/handles.ts';
 
 export interface Statement {
   readonly code: string;

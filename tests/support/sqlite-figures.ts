@@ -5,7 +5,7 @@ import { results as recovery } from '../../src/chapters/tree/page-recovery/scena
 import { execute as executeRecovery } from '../../src/chapters/tree/page-recovery/session.ts';
 import { results as pages } from '../../src/chapters/tree/pages/scenario.ts';
 import { execute as executePages } from '../../src/chapters/tree/pages/session.ts';
-import { Machine } from '../../src/kit/worlds/sqlite/machine.ts';
+import { Machine } from '../../src/systems/sql/sqlite/machine.ts';
 
 export const machine = await Machine.start();
 

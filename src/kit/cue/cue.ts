@@ -5,12 +5,12 @@
 // The build runs each cue, checks its outcome, and reduces it to the `CuePlan` that the page plays.
 
 import { Fold } from '../engine.ts';
-import { captionText } from '../play/caption.ts';
 import { type History, run, scriptOf } from '../play/history.ts';
 import type { Moment, Pose } from '../play/moment.ts';
 import { Narration } from '../play/narration.ts';
 import type { AnyAction, AnyScenario } from '../play/scenario.ts';
 import type { Step } from '../play/steps.ts';
+import { captionText } from '../text/caption.ts';
 
 /** A phrase or pattern in the caption at which a cue stops, or a test of the state there. */
 export type Outcome = string | RegExp | ((state: never) => boolean);

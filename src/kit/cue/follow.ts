@@ -6,8 +6,8 @@
 // 3. A pressed cue stays until the reader is at another paragraph.
 // 4. Scrolling loads no figure with the data saver on. The sections then show their stills instead.
 
-import { savesData } from '../page/data-saver.ts';
 import { startedPlayer } from '../page/started-player.ts';
+import { savesData } from '../play/data-saver.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
 import type { FigureElement } from '../ui/figure-view.ts';
 import { markOnly, planOf } from './marks.ts';

@@ -2,9 +2,9 @@
 // connects the margin to the reading.
 
 import type { PredictionDeclaration } from '../exercise/prediction.ts';
-import { figureOfLink } from '../page/link-figure.ts';
 import { showLoadFailure } from '../page/load-failure.ts';
 import { startedPlayer } from '../page/started-player.ts';
+import { figureOfLink } from '../play/link-figure.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
 import type { FigureElement, SheetLink } from '../ui/figure-view.ts';
 import { connectSlider } from '../what-if/slider.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Horizontal bars on one scale, which compare the cost of the same work done in different ways.
-import { cssPercent, grouped } from '../ui/format.ts';
+import { cssPercent, grouped } from '../text/format.ts';
 
 interface Props {
   /** A bar without a count is empty, and `start` offsets it. A step highlights it by its `part`. */

@@ -3,7 +3,8 @@
 // hovering over a field or its bytes highlights both. The grid is one tab stop, and the arrow keys
 // move between bytes. Only visible rows are rendered.
 import type { Span } from '../engine.ts';
-import type { Concept } from '../play/caption.ts';
+import type { Concept } from '../text/caption.ts';
+import { indices, windowOf } from '../ui/window.ts';
 import ByteEditor from './ByteEditor.svelte';
 import FieldList from './FieldList.svelte';
 import {
@@ -17,7 +18,6 @@ import {
   moveByKey,
   tintOf,
 } from './hex-grid.ts';
-import { indices, windowOf } from './window.ts';
 
 interface Props {
   bytes: Uint8Array;

@@ -2,7 +2,7 @@
 // A server drawn as a machine: a front panel with a name and a power light, above its contents. It
 // fills the width of its parent.
 import type { Snippet } from 'svelte';
-import { machineName } from './cluster/names.ts';
+import { machineName } from '../text/names.ts';
 
 interface Props {
   node: number;

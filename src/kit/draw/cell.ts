@@ -1,6 +1,6 @@
 // The data of one cell in a Log or a Table.
 
-import type { Concept } from '../play/caption.ts';
+import type { Concept } from '../text/caption.ts';
 
 export interface Cell {
   /** Identifies the cell between states. A step highlights the cell by this name. */

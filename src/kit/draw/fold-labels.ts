@@ -1,6 +1,6 @@
 // Keeps traveling labels from covering other text. A message whose label has no room is folded into
 // a dot until it has. The result depends only on the current picture, so it follows the slider.
-import '../styles/cluster.css';
+import '../styles/messages.css';
 import type { Attachment } from 'svelte/attachments';
 
 const TRAVELERS = '.message[data-kind], .flight';

@@ -1,8 +1,8 @@
 // Descriptions of the events of the distributed database, and of its SQL clients.
 
-import { code, keyCode, sentence } from '../play/sentence.ts';
-import { plural } from '../ui/format.ts';
-import { letterOf } from '../worlds/nodes.ts';
+import { plural } from '../text/format.ts';
+import { letterOf } from '../text/nodes.ts';
+import { code, keyCode, sentence } from '../text/sentence.ts';
 import type { Descriptions, DescriptionsOf, EventContext, WorldEventOf } from './description.ts';
 
 const RECORDS: Readonly<Record<string, string>> = {

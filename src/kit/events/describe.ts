@@ -2,8 +2,8 @@
 // directory. A figure describes only the event types that it defines itself (`Scenario.events`).
 
 import type { Recorded, WorldEvent } from '../engine.ts';
-import { type Caption, type CaptionSource, captionOf } from '../play/caption.ts';
-import { letterOf } from '../worlds/nodes.ts';
+import { type Caption, type CaptionSource, captionOf } from '../text/caption.ts';
+import { letterOf } from '../text/nodes.ts';
 import { DATABASE_EVENTS, SQL_CLIENT_EVENTS } from './database.ts';
 import type { Descriptions, EventContext } from './description.ts';
 import { FILE_EVENTS } from './files.ts';

@@ -4,7 +4,7 @@
 //     'store.obsolete': ({ file }) => sentence`${code(file)} is no longer needed, so it is deleted.`,
 
 import type { WorldEvent } from '../engine.ts';
-import type { CaptionSource } from '../play/caption.ts';
+import type { CaptionSource } from '../text/caption.ts';
 
 /** What a description knows besides its event. */
 export interface EventContext<S = unknown> {

@@ -1,8 +1,8 @@
 // Descriptions of the events of files, disks and power cuts.
 
-import { DURABLE, LOST, VOLATILE } from '../play/concepts.ts';
-import { code, sentence } from '../play/sentence.ts';
-import { listText } from '../ui/format.ts';
+import { DURABLE, LOST, VOLATILE } from '../text/concepts.ts';
+import { listText } from '../text/format.ts';
+import { code, sentence } from '../text/sentence.ts';
 import type { DescriptionsOf, EventContext } from './description.ts';
 
 const FLIPPED = { concept: 'corrupt', text: 'flipped' } as const;

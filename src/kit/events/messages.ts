@@ -1,6 +1,6 @@
 // Sentences that explain the purpose of a message, instead of naming its type.
 
-import { isClient, letterOf } from '../worlds/nodes.ts';
+import { isClient, letterOf } from '../text/nodes.ts';
 import type { EventContext, WorldEventOf } from './description.ts';
 
 type Sentence = (from: string, to: string, note: string) => string;

@@ -1,9 +1,9 @@
 // Descriptions of the events of Raft, of the servers that it replicates, and of their clients.
 
-import { DURABLE, VOLATILE } from '../play/concepts.ts';
-import { code, sentence } from '../play/sentence.ts';
-import { plural } from '../ui/format.ts';
-import { letterOf, lettersText, msText, nameOf } from '../worlds/nodes.ts';
+import { DURABLE, VOLATILE } from '../text/concepts.ts';
+import { plural } from '../text/format.ts';
+import { letterOf, lettersText, msText, nameOf } from '../text/nodes.ts';
+import { code, sentence } from '../text/sentence.ts';
 import type { DescriptionsOf, WorldEventOf } from './description.ts';
 
 const FOLLOWER_CAUSES: Partial<Record<WorldEventOf<'raft.role'>['reason'], string>> = {

@@ -1,9 +1,9 @@
 // Descriptions of the simulator's events: messages, and the faults of nodes and links.
 
-import { DURABLE, LOST } from '../play/concepts.ts';
-import { code, sentence } from '../play/sentence.ts';
-import { capitalize, plural } from '../ui/format.ts';
-import { msText, nameOf } from '../worlds/nodes.ts';
+import { DURABLE, LOST } from '../text/concepts.ts';
+import { capitalize, plural } from '../text/format.ts';
+import { msText, nameOf } from '../text/nodes.ts';
+import { code, sentence } from '../text/sentence.ts';
 import type { DescriptionsOf, EventContext, WorldEventOf } from './description.ts';
 import { purposeOf } from './messages.ts';
 import { withLetters } from './violation-text.ts';

@@ -1,9 +1,9 @@
 // Descriptions of the events of the LSM store: its log, memtables, tables, cache and manifest.
 
 import type { EngineEvent } from '../engine.ts';
-import { DURABLE, VOLATILE } from '../play/concepts.ts';
-import { code, keyCode, sentence } from '../play/sentence.ts';
-import { listText, plural } from '../ui/format.ts';
+import { DURABLE, VOLATILE } from '../text/concepts.ts';
+import { listText, plural } from '../text/format.ts';
+import { code, keyCode, sentence } from '../text/sentence.ts';
 import type { Descriptions, DescriptionsOf, WorldEventOf } from './description.ts';
 
 /** A longer list of tables is replaced by its length. */

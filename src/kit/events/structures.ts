@@ -1,7 +1,7 @@
 // Descriptions of the events of the hash table and the B-tree.
 
-import { code, keyCode, sentence } from '../play/sentence.ts';
-import { plural } from '../ui/format.ts';
+import { plural } from '../text/format.ts';
+import { code, keyCode, sentence } from '../text/sentence.ts';
 import type { DescriptionsOf } from './description.ts';
 
 const entriesText = (count: number): string => plural(count, 'entry', 'entries');

@@ -1,9 +1,9 @@
 // Descriptions of the events of two-phase commit.
 
 import type { RefusalReason } from '../engine.ts';
-import { DURABLE } from '../play/concepts.ts';
-import { sentence } from '../play/sentence.ts';
-import { lettersText } from '../worlds/nodes.ts';
+import { DURABLE } from '../text/concepts.ts';
+import { lettersText } from '../text/nodes.ts';
+import { sentence } from '../text/sentence.ts';
 import type { DescriptionsOf } from './description.ts';
 
 const REFUSALS: Readonly<Record<RefusalReason, string>> = {

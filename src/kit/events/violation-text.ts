@@ -1,6 +1,6 @@
 // Replaces the node IDs in a violation message with the letters that figures use.
 
-import { letterOf } from '../worlds/nodes.ts';
+import { letterOf } from '../text/nodes.ts';
 
 /** Turns `server 1 and 3 became leader` into `servers A and C became leader`. */
 export function withLetters(message: string): string {

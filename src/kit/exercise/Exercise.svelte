@@ -10,7 +10,7 @@
 // The styles are in src/site/styles/blocks.css. To add an exercise, see
 // content/docs/contribute/exercises.mdx.
 import { onMount, type Snippet, setContext, tick } from 'svelte';
-import type { Caption } from '../play/caption.ts';
+import type { Caption } from '../text/caption.ts';
 import Prose from '../ui/Prose.svelte';
 import { type Check, type Verdict } from './check.ts';
 import Hints from './Hints.svelte';

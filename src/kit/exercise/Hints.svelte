@@ -2,7 +2,7 @@
 // Hints that are revealed one at a time, and then a solution. The reader's progress records how
 // many have been opened.
 import type { Snippet } from 'svelte';
-import type { Caption } from '../play/caption.ts';
+import type { Caption } from '../text/caption.ts';
 import Prose from '../ui/Prose.svelte';
 import { progress } from './progress-store.svelte.ts';
 

@@ -7,10 +7,10 @@
 // 2. The solution and the run of a cue or a share link also get a verdict, but only the reader's own
 //    runs count as attempts. Adding an action to a shared solution does not make it the reader's.
 import { type Snippet, untrack } from 'svelte';
-import { type Caption, captionOf } from '../play/caption.ts';
 import { type History, type Run, scriptOf } from '../play/history.ts';
 import { Player } from '../play/player.svelte.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../play/scenario.ts';
+import { type Caption, captionOf } from '../text/caption.ts';
 import Prose from '../ui/Prose.svelte';
 import type { Check, Verdict } from './check.ts';
 import Exercise from './Exercise.svelte';

@@ -4,10 +4,10 @@
 // Only the first answer is stored, so guessing again gains nothing. The verdict and explanation
 // appear in place, and a second click scrolls to the figure.
 import { onMount, type Snippet, tick } from 'svelte';
-import { followLink } from '../page/link-figure.ts';
 import { startedPlayer } from '../page/started-player.ts';
-import { captionOf } from '../play/caption.ts';
+import { followLink } from '../play/link-figure.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
+import { captionOf } from '../text/caption.ts';
 import Prose from '../ui/Prose.svelte';
 import type { Choice, PredictionDeclaration } from './prediction.ts';
 import { isExerciseId } from './progress.ts';

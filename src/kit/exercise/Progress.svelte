@@ -1,7 +1,7 @@
 <script lang="ts">
 // A summary of the reader's progress, with controls to export, import and erase it.
 import { onMount, tick } from 'svelte';
-import { listText, plural } from '../ui/format.ts';
+import { listText, plural } from '../text/format.ts';
 import Prose from '../ui/Prose.svelte';
 import { countOf, parseProgressFile, progressFile } from './progress.ts';
 import { progress } from './progress-store.svelte.ts';

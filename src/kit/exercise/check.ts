@@ -3,7 +3,7 @@
 // A check receives the submission itself (a figure's run, the results of code, or a choice) and
 // evaluates it with the engine. It never compares text, so any valid solution passes.
 
-import type { Caption } from '../play/caption.ts';
+import type { Caption } from '../text/caption.ts';
 
 /** `open` means undecided, and does not count as an attempt. */
 export type VerdictKind = 'right' | 'wrong' | 'open';

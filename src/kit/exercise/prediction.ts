@@ -2,7 +2,7 @@
 //
 //     <Prediction {...inOrder} client:use />
 
-import type { Caption } from '../play/caption.ts';
+import type { Caption } from '../text/caption.ts';
 
 /** A possible outcome, with an explanation of why it does or does not happen. */
 export interface Choice {

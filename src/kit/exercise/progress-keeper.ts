@@ -5,6 +5,7 @@
 // 2. Each change is applied to the currently stored value, so changes from two tabs accumulate.
 // 3. Data stored by a later version of the site is never overwritten.
 
+import { PROGRESS_KEY } from '../page/progress-key.ts';
 import {
   NO_PROGRESS,
   type Progress,
@@ -13,7 +14,6 @@ import {
   rebased,
   TEXT_CHARACTERS_MAX,
 } from './progress.ts';
-import { PROGRESS_KEY } from './progress-key.ts';
 
 /** The subset of `localStorage` used here. */
 export interface TextStorage {

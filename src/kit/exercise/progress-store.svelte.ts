@@ -1,6 +1,7 @@
 // The reactive progress store, shared by a page's exercises and synchronized with other tabs. It is
 // empty until `load` is called, so the first client render matches the server-rendered HTML.
 
+import { PROGRESS_EVENT, PROGRESS_KEY } from '../page/progress-key.ts';
 import {
   merged,
   NO_PROGRESS,
@@ -13,7 +14,6 @@ import {
   withoutDisplaced,
 } from './progress.ts';
 import { ProgressStorage, type SaveStatus } from './progress-keeper.ts';
-import { PROGRESS_EVENT, PROGRESS_KEY } from './progress-key.ts';
 
 class ProgressStore {
   readonly #storage = new ProgressStorage(() => localStorage);

@@ -2,8 +2,8 @@
 // banner of src/site/SymptomBanner.astro). The URL's fragment names the figure, or else it is the first.
 // It stays where it is in the document, so it hydrates and behaves as it does in its chapter.
 
+import { figureAfter, figureOfLink, replacementNotice } from '../play/link-figure.ts';
 import { controlFromAnywhere, WIDTH_PX } from '../ui/presenting.ts';
-import { figureAfter, figureOfLink, replacementNotice } from './link-figure.ts';
 
 export function showAlone(): void {
   const page = document.documentElement;

@@ -14,13 +14,13 @@
 //    that it contains or names in `data-opens`.
 
 import type { ClientDirective } from 'astro';
-import { PROGRESS_KEY } from '../exercise/progress-key.ts';
-import { savesData } from './data-saver.ts';
+import { savesData } from '../play/data-saver.ts';
+import { nextFrame, whenIdle } from '../play/idle.ts';
+import { figureOfLink } from '../play/link-figure.ts';
 import { queueEarlyInput } from './early-input.ts';
-import { nextFrame, whenIdle } from './idle.ts';
 import { keepingSelection } from './keep-selection.ts';
-import { figureOfLink } from './link-figure.ts';
 import { LOAD_FAILED } from './load-failure.ts';
+import { PROGRESS_KEY } from './progress-key.ts';
 import { watchTranslation } from './undo-translation.ts';
 
 // This script is inline, ahead of the first island. A module would run only after the whole page has

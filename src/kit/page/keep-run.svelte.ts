@@ -4,10 +4,10 @@ import { on } from 'svelte/events';
 import { currentBranch } from '../play/branches.ts';
 import { isSame, prepare } from '../play/history.ts';
 import { decodeLink } from '../play/link.ts';
+import { clearLink, figureOfLink } from '../play/link-figure.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
 import type { AnyScenario } from '../play/scenario.ts';
 import { carriedWrite } from './carried-write.ts';
-import { clearLink, figureOfLink } from './link-figure.ts';
 import { savedRun, saveRun } from './saved-run.ts';
 
 export const isEmbedded = (): boolean =>

@@ -10,8 +10,8 @@
 // - keeps a browser's translator away from code;
 // - lets the browser console find the figures.
 
+import { figureOfLink, onNewAddress, replacementNotice, reveal } from '../play/link-figure.ts';
 import { keepFocus } from './keep-focus.ts';
-import { figureOfLink, onNewAddress, replacementNotice, reveal } from './link-figure.ts';
 import { releaseUnseenFocus } from './unseen-focus.ts';
 
 const figures = () => document.querySelectorAll<HTMLElement>('[data-figure]');
@@ -101,7 +101,7 @@ if (document.documentElement.hasAttribute('data-alone'))
     () => document.documentElement.removeAttribute('data-alone'),
   );
 Object.assign(window, {
-  ferrisFigures: async () => (await import('../console/page-figures.ts')).pageFigures(),
+  ferrisFigures: async () => (await import('../../tools/console/page-figures.ts')).pageFigures(),
 });
 for (const code of document.querySelectorAll<HTMLElement>('code, pre, kbd')) code.translate = false;
 scrollToShared();

@@ -4,7 +4,7 @@
 // On failure, each function throws an Error that names the violated property and its position.
 
 import { Fold } from '../engine.ts';
-import { captionOf, captionText, GLANCE_MS } from './caption.ts';
+import { captionOf, captionText, GLANCE_MS } from '../text/caption.ts';
 import { actionsAt, type History, isCut, type Run, run, scriptOf } from './history.ts';
 import { decodeLink, encodeLink } from './link.ts';
 import { Motion } from './motion.ts';

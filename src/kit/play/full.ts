@@ -1,6 +1,6 @@
 // The caption of a chapter's figure that has reached its limit.
 
-import type { Caption } from './caption.ts';
+import type { Caption } from '../text/caption.ts';
 
 /** The links are relative to a chapter's page, so they hold under any base path. */
 const LABS = {

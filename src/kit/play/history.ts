@@ -18,7 +18,7 @@
 // 7. A scenario with `remainder` keeps its world, so that a longer history only runs its new part.
 
 import { FerrisError, LINK_EVENTS_MAX, type Recorded, Recorder } from '../engine.ts';
-import { inSlices } from '../page/idle.ts';
+import { inSlices } from './idle.ts';
 import type { AnyAction, AnyEvent, Cut, Scenario } from './scenario.ts';
 
 /** Limits the length of a run, so that a share link cannot hang the page. */

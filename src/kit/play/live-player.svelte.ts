@@ -4,9 +4,9 @@
 // 2. A seek only shows a cached frame. `settle` then moves the run there, which may be slow.
 // 3. After a rewind, playback repeats the later actions. A new action replaces them.
 
-import type { LiveAccess } from '../console/live-access.ts';
-import { savesData } from '../page/data-saver.ts';
 import { CaptionPacer } from './caption-pacer.ts';
+import { savesData } from './data-saver.ts';
+import type { LiveAccess } from './live-access.ts';
 import { type Mark, Playback } from './playback.svelte.ts';
 
 interface Instant {

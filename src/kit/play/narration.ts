@@ -2,8 +2,8 @@
 
 import type { Recorded } from '../engine.ts';
 import { describeEvent } from '../events/describe.ts';
-import { capitalize } from '../ui/format.ts';
-import { type Caption, captionOf } from './caption.ts';
+import { type Caption, captionOf } from '../text/caption.ts';
+import { capitalize } from '../text/format.ts';
 import type { Run } from './history.ts';
 import type { AnyAction, AnyEvent, Scenario } from './scenario.ts';
 import { endOfDraft, Passage, STEPS_MAX, type Step, type StepDraft } from './steps.ts';

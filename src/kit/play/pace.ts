@@ -1,7 +1,7 @@
 // Playback timing. A step with a phrase takes two seconds, or as long as its motion. Any other step
 // is over at a glance, and its sentence then stays long enough to read.
 
-import { type Caption, captionText, GLANCE_MS } from './caption.ts';
+import { type Caption, captionText, GLANCE_MS } from '../text/caption.ts';
 import type { Step } from './steps.ts';
 
 const WORDS_PER_MINUTE = 240;

@@ -5,6 +5,7 @@
 // are queued until it has arrived, so callers need not know which engine is in use.
 
 import { shareLink } from '../engine.ts';
+import { type Caption, type CaptionSource, captionOf } from '../text/caption.ts';
 import {
   addBranch,
   type Branches,
@@ -14,7 +15,6 @@ import {
   switchTo,
   withActions,
 } from './branches.ts';
-import { type Caption, type CaptionSource, captionOf } from './caption.ts';
 import {
   type History,
   isCut,

@@ -7,7 +7,7 @@
 // 2. One breakpoint can serve several outcomes, such as a write that survived and one that was lost.
 //    The words tell those apart, but may differ a little, as they do in a plural.
 
-import type { Caption } from './caption.ts';
+import type { Caption } from '../text/caption.ts';
 import type { History } from './history.ts';
 import type { AnyAction } from './scenario.ts';
 import type { Step } from './steps.ts';

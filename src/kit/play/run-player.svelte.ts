@@ -10,7 +10,7 @@
 
 import { Fold, type Recorded } from '../engine.ts';
 import { markOf } from '../events/marks.ts';
-import { type Caption, captionOf, captionText, GLANCE_MS } from './caption.ts';
+import { type Caption, captionOf, captionText, GLANCE_MS } from '../text/caption.ts';
 import { type ActionSpan, type History, isScript, type Run, run, scriptOf } from './history.ts';
 import type { FinePosition } from './link.ts';
 import { type Moment, poseOf } from './moment.ts';
@@ -37,7 +37,7 @@ export interface Between<S> {
   readonly progress: number;
 }
 
-/** Moves the cursor in place of the steps, as an endless clock does (src/kit/worlds/raft/). */
+/** Moves the cursor in place of the steps, as an endless clock does (src/systems/raft/). */
 export interface Driver {
   tick(elapsedMs: number): void;
   /** Called when the player pauses. */
@@ -50,7 +50,7 @@ interface Remark {
   readonly step?: Step | undefined;
 }
 
-/** An engine that the reader has edited (src/kit/code/panel/). */
+/** An engine that the reader has edited (src/tools/code/panel/). */
 export interface EditedEngine<W, A extends AnyAction, S, E extends AnyEvent> {
   /** A copy of the scenario that tolerates any events. */
   readonly scenario: Scenario<W, A, S, E>;

@@ -18,9 +18,9 @@
 
 import type { EngineEvent, Projection, Recorded, WorldEvent } from '../engine.ts';
 import type { Descriptions } from '../events/description.ts';
+import type { CaptionSource } from '../text/caption.ts';
 import type { AnyAction, AnyEvent, Cut } from './action.ts';
 import { type ActionSet, type ActionTable, actionSetOf } from './action-schema.ts';
-import type { CaptionSource } from './caption.ts';
 import { narrateEvents, type Passage, type StepDrafts } from './steps.ts';
 
 export type { AnyAction, AnyEvent, Cut };

@@ -14,9 +14,9 @@
 // Steps are derived from the run and are not stored. A share link names one only as a hint.
 
 import type { Recorded } from '../engine.ts';
+import type { Caption, CaptionSource } from '../text/caption.ts';
+import { GLANCE_MS } from '../text/caption.ts';
 import type { AnyEvent } from './action.ts';
-import type { Caption, CaptionSource } from './caption.ts';
-import { GLANCE_MS } from './caption.ts';
 
 export const STEPS_MAX = 5;
 
@@ -132,7 +132,7 @@ export interface StepDraft {
   /** Set for a step that changes no picture. It is omitted unless its action ends the run. */
   readonly isFiller?: boolean | undefined;
   /**
-   * The code that the caption is about (src/kit/code/breakpoint.ts): the name of a breakpoint, an
+   * The code that the caption is about (src/kit/play/breakpoint.ts): the name of a breakpoint, an
    * event that has one, or a name and the event that selects the call. Default: the event `at`.
    */
   readonly code?:

@@ -25,14 +25,14 @@ export interface FigureOverrides<P> {
 import { flushSync, hasContext, onMount, setContext, tick, untrack } from 'svelte';
 import Actions, { type Button } from './Actions.svelte';
 import Caption from './Caption.svelte';
-import { captionText } from '../play/caption.ts';
+import { captionText } from '../text/caption.ts';
 import type { FigureView, Sheet } from './figure-view.ts';
 import Frame from './Frame.svelte';
 import { closesPanel, SHORTCUTS } from '../play/keys.ts';
 import Icon from './Icon.svelte';
 import Lazy from './Lazy.svelte';
-import { followAddress } from '../page/follow-address.ts';
-import { clearLink, figureOfLink } from '../page/link-figure.ts';
+import { followAddress } from '../play/follow-address.ts';
+import { clearLink, figureOfLink } from '../play/link-figure.ts';
 import { type Moment, poseOf } from '../play/moment.ts';
 import { Player as PlayerClass } from '../play/player.svelte.ts';
 import type { Scenario } from '../play/scenario.ts';
@@ -462,7 +462,7 @@ async function onTabKey(event: KeyboardEvent): Promise<void> {
   {#if isCodeOpen}
     <div class="figure-code-panel">
       <Lazy
-        load={() => import('../code/panel/CodePanel.svelte')}
+        load={() => import('../../tools/code/panel/CodePanel.svelte')}
         props={{ player, figure: root, editRequests, onclose: () => (isCodeOpen = false) }}
       />
     </div>

@@ -2,7 +2,7 @@
 // A caption or a label that can change, and that a browser may translate. Each change replaces all
 // of the element's contents, whatever a translator has made of them (docs/decisions/0068).
 import { onMount } from 'svelte';
-import { type CaptionSource, captionHtml, captionOf, captionText } from '../play/caption.ts';
+import { type CaptionSource, captionHtml, captionOf, captionText } from '../text/caption.ts';
 
 let { text = '' }: { text: CaptionSource | undefined } = $props();
 

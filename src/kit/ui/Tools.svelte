@@ -2,9 +2,9 @@
 // The panel that More opens: single events, speed, sharing on a phone, full screen, branches and the list of events.
 // Its place depends on the layout of the figure (src/kit/styles/tools.css).
 import { flushSync } from 'svelte';
-import EventList from '../draw/EventList.svelte';
 import { SHORTCUTS } from '../play/keys.ts';
 import type { AnyPlayer } from '../play/player.svelte.ts';
+import EventList from './EventList.svelte';
 import { showFullScreen } from './full-screen.ts';
 
 interface Props {

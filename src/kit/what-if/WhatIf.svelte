@@ -2,7 +2,7 @@
 // A small figure in the text that shows a design failing (docs/decisions/0074). The build draws
 // every position, and slider.ts shows one of them, so use it without a `client:` directive.
 import type { Snippet } from 'svelte';
-import { sourceUrl } from '../code/source-url.ts';
+import { sourceUrl } from '../page/source-url.ts';
 import Prose from '../ui/Prose.svelte';
 import { cellsOf, type Position } from './position.ts';
 

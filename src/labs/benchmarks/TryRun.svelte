@@ -3,7 +3,7 @@
 // presses the button.
 
 import { onMount } from 'svelte';
-import { grouped } from '../../kit/ui/format.ts';
+import { grouped } from '../../kit/text/format.ts';
 import Panel from '../../kit/ui/Panel.svelte';
 import type { PageBenchmarkRow } from './results.ts';
 

@@ -1,12 +1,17 @@
 <script lang="ts">
 // The cluster map of a challenge. It shows what each server really holds, and makes moves from the
 // servers' menus and from the cables.
-import ClusterMap from '../../kit/draw/cluster/ClusterMap.svelte';
-import type { Cargo } from '../../kit/draw/cluster/cargo.ts';
-import type { Place } from '../../kit/draw/cluster/layout.ts';
+
 import type { PlayerOf } from '../../kit/play/player.svelte.ts';
-import Menu, { cablesItem, type MenuItem, powerItem } from '../../kit/ui/Menu.svelte';
-import type { MessageView } from '../../kit/worlds/projections/cluster-network.ts';
+import ClusterMap from '../../systems/database/draw/ClusterMap.svelte';
+import type { Cargo } from '../../systems/database/draw/cargo.ts';
+import type { Place } from '../../systems/database/draw/layout.ts';
+import Menu, {
+  cablesItem,
+  type MenuItem,
+  powerItem,
+} from '../../systems/database/draw/Menu.svelte';
+import type { MessageView } from '../../systems/raft/projection/network.ts';
 import { peersOf } from './bank.ts';
 import CustomerLaptop from './CustomerLaptop.svelte';
 import Holdings from './Holdings.svelte';

@@ -3,8 +3,8 @@
 import { onMount, tick, untrack } from 'svelte';
 import { LINK_ACTIONS_MAX } from '../../kit/engine.ts';
 import { progress } from '../../kit/exercise/progress-store.svelte.ts';
-import { nextFrame } from '../../kit/page/idle.ts';
 import { scriptOf } from '../../kit/play/history.ts';
+import { nextFrame } from '../../kit/play/idle.ts';
 import { encodeLink } from '../../kit/play/link.ts';
 import Figure from '../../kit/ui/Figure.svelte';
 import Lazy from '../../kit/ui/Lazy.svelte';

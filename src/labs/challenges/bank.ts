@@ -9,12 +9,12 @@
 
 import { DATABASE_CODEC, type Safeguard, SafeguardSwitch, type World } from '../../kit/engine.ts';
 import type { Context } from '../../kit/play/scenario.ts';
+import { ms } from '../../kit/text/time.ts';
 import {
   type DatabaseOptions,
   DatabaseWorld,
   type DatabaseWorldEvent,
-} from '../../kit/worlds/database/world.ts';
-import { ms } from '../../kit/worlds/time.ts';
+} from '../../systems/database/world.ts';
 import { type Commit, commitIn, type HoldingsEvent, Inspector } from './holdings.ts';
 import {
   AMOUNTS,

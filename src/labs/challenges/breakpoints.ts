@@ -1,8 +1,8 @@
 // The code behind the steps of the challenges. step-code.ts chooses among these entries.
 
-import { type Breakpoints, checksum, labeled, plain } from '../../kit/code/breakpoint.ts';
-import database, { FIND_ABORT, SUM } from '../../kit/events/breakpoints/database.ts';
-import raft, { ELECTED } from '../../kit/events/breakpoints/raft.ts';
+import { type Breakpoints, checksum, labeled, plain } from '../../kit/play/breakpoint.ts';
+import database, { FIND_ABORT, SUM } from '../../systems/database/common-breakpoints.ts';
+import raft, { ELECTED } from '../../systems/raft/common-breakpoints.ts';
 
 const FILES = 'engine/sim/safeguards/files.ts';
 const MESSAGES = 'engine/sim/safeguards/messages.ts';

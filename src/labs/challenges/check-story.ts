@@ -1,6 +1,6 @@
 // The sentences for a check of the balances.
 
-import { listText } from '../../kit/ui/format.ts';
+import { listText } from '../../kit/text/format.ts';
 import { TOTAL, totalOf } from './audit.ts';
 import { ownerOf } from './moves.ts';
 import type { Finding } from './state.ts';

@@ -1,6 +1,6 @@
 // The sentences for the moves that inject and repair faults.
 
-import { capitalize } from '../../kit/ui/format.ts';
+import { capitalize } from '../../kit/text/format.ts';
 import { type Fault, NODES, nameOf, ownerOf } from './moves.ts';
 import { type BankState, isClockStopped, isDown } from './state.ts';
 

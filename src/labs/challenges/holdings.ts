@@ -15,7 +15,7 @@ import {
   utf8,
   type World,
 } from '../../kit/engine.ts';
-import type { DatabaseWorldEvent } from '../../kit/worlds/database/world.ts';
+import type { DatabaseWorldEvent } from '../../systems/database/world.ts';
 import { accountOf, NODES, OWNERS } from './moves.ts';
 
 /** One attempt of a transfer, as a commit record describes it. */

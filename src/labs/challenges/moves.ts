@@ -3,9 +3,9 @@
 // A fault takes no simulated time, so faults can be combined without hurry. Only a customer's
 // request and `wait` run the clock, and they stop it again at the next stage of a request (bank.ts).
 
-import { machineName } from '../../kit/draw/cluster/names.ts';
 import { databaseNodes, FIRST_CLIENT } from '../../kit/engine.ts';
 import { actionSetOf, boolean, oneOf, optional } from '../../kit/play/action-schema.ts';
+import { machineName } from '../../kit/text/names.ts';
 
 export const CLUSTER = { coordinators: 3, storage: 2, clients: 3 } as const;
 export const NODES = databaseNodes(CLUSTER);

@@ -2,7 +2,7 @@
 // any run's events. It takes longer than most moves, so a page opens a spare bank in advance.
 
 import type { Recorded, Safeguard } from '../../kit/engine.ts';
-import { inSlices } from '../../kit/page/idle.ts';
+import { inSlices } from '../../kit/play/idle.ts';
 import type { Context } from '../../kit/play/scenario.ts';
 import { Bank, type BankEvent, SEED } from './bank.ts';
 import { type BankState, projectBank, UNOPENED } from './state.ts';

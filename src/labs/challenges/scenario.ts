@@ -2,7 +2,7 @@
 
 import type { Safeguard } from '../../kit/engine.ts';
 import { defineScenario, type Scenario } from '../../kit/play/scenario.ts';
-import { LOOK_EVENTS } from '../../kit/worlds/database/look-events.ts';
+import { LOOK_EVENTS } from '../../systems/database/look-events.ts';
 import type { BankEvent } from './bank.ts';
 import { buttonsOf } from './buttons.ts';
 import type { Challenge } from './challenges.ts';

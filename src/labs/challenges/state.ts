@@ -1,10 +1,10 @@
 // The state of a challenge, folded from its events.
 
 import type { Recorded, Step } from '../../kit/engine.ts';
-import { type DatabaseState, databaseProjection } from '../../kit/worlds/database/state.ts';
-import type { DatabaseWorldEvent } from '../../kit/worlds/database/world.ts';
-import { leadersOf, nodeOf } from '../../kit/worlds/projections/cluster.ts';
-import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
+import { type DatabaseState, databaseProjection } from '../../systems/database/state.ts';
+import type { DatabaseWorldEvent } from '../../systems/database/world.ts';
+import type { NodeView } from '../../systems/raft/projection/node.ts';
+import { leadersOf, nodeOf } from '../../systems/raft/projection/state.ts';
 import { type Anomaly, audit, expectedBalances, type Request } from './audit.ts';
 import { type BankEvent, isPageForBob, peersOf } from './bank.ts';
 import type { LoggedTransfer, StoredBalance } from './holdings.ts';

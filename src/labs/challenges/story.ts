@@ -3,9 +3,9 @@
 
 import type { Recorded } from '../../kit/engine.ts';
 import type { Descriptions } from '../../kit/events/description.ts';
-import { GLANCE_MS } from '../../kit/play/caption.ts';
 import { keySteps, type Passage, type StepDraft, type StepDrafts } from '../../kit/play/steps.ts';
-import { listText } from '../../kit/ui/format.ts';
+import { GLANCE_MS } from '../../kit/text/caption.ts';
+import { listText } from '../../kit/text/format.ts';
 import type { Request } from './audit.ts';
 import type { BankEvent } from './bank.ts';
 import { anomalyText, balancesText } from './check-story.ts';

@@ -1,7 +1,7 @@
 // The suggested move at a player's position. It is worked out while the figure is paused, one
 // simulated move at a time, so that it delays neither a press nor the playback.
 
-import { nextFrame } from '../../kit/page/idle.ts';
+import { nextFrame } from '../../kit/play/idle.ts';
 import type { Challenge } from './challenges.ts';
 import type { Move } from './moves.ts';
 import { prepareBank } from './opening.ts';

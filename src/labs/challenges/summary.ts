@@ -1,8 +1,8 @@
 // Narrates a move in one short step, for the replay of a win. The full narration (story.ts) teaches
 // a reader who must choose the next move, and is too slow for one who only watches.
 
-import { GLANCE_MS } from '../../kit/play/caption.ts';
 import type { StepDrafts } from '../../kit/play/steps.ts';
+import { GLANCE_MS } from '../../kit/text/caption.ts';
 import { accountOf, BOB, isFault, MOVES, nameOf, ownerOf, partOf, transferOf } from './moves.ts';
 import { type BankPassage, checksIn, type Entry, narrateMove } from './story.ts';
 

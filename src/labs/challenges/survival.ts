@@ -3,7 +3,7 @@
 
 import { type Recorded, type Safeguard, TICKS_PER_MS } from '../../kit/engine.ts';
 import { STEPS_MAX, type StepDrafts } from '../../kit/play/steps.ts';
-import { listText } from '../../kit/ui/format.ts';
+import { listText } from '../../kit/text/format.ts';
 import { audit, hasEndedBefore, type Request } from './audit.ts';
 import { type BankEvent, NETWORK_MS } from './bank.ts';
 import type { Challenge } from './challenges.ts';

@@ -3,12 +3,12 @@
 // browser's databases. Nothing is uploaded.
 
 import { browseOpfs, type describeFile } from '../../kit/engine.ts';
-import type { ListedFile } from '../../kit/page/zip.ts';
+import { grouped } from '../../kit/text/format.ts';
 import { download } from '../../kit/ui/download.ts';
-import { grouped } from '../../kit/ui/format.ts';
 import Lazy from '../../kit/ui/Lazy.svelte';
 import LinkButton from '../../kit/ui/LinkButton.svelte';
 import Panel from '../../kit/ui/Panel.svelte';
+import type { ListedFile } from '../../systems/store/lsm/zip.ts';
 
 const FILE_BYTES_MAX = 256 << 20;
 
@@ -68,7 +68,8 @@ function take(file: File | null | undefined): void {
   if (!file) return;
   const read = async () => new Uint8Array(await file.arrayBuffer());
   const own = { name: file.name, sizeBytes: file.size, read };
-  const unzip = async () => (await import('../../kit/page/zip.ts')).filesInZip(await bytesOf(own));
+  const unzip = async () =>
+    (await import('../../systems/store/lsm/zip.ts')).filesInZip(await bytesOf(own));
   if (/\.zip$/i.test(file.name)) void list(unzip, `${file.name} is an empty archive.`);
   else void show(own, []);
 }
@@ -124,7 +125,7 @@ function drop(event: DragEvent): void {
   <p class={{ 'sr-only': !status }} role="status">{status}</p>
   {#if shown}
     {#key shown}
-      <Lazy load={() => import('../../kit/draw/FileView.svelte')} props={shown} />
+      <Lazy load={() => import('../../systems/disk/draw/FileView.svelte')} props={shown} />
     {/key}
     {#if files.length > 0}<LinkButton onclick={save}>Download the original</LinkButton>{/if}
   {:else}

@@ -1,12 +1,12 @@
 // The files of the storage lab, at the position where the reader left it.
 
 import { savedRun } from '../../kit/page/saved-run.ts';
-import type { ListedFile } from '../../kit/page/zip.ts';
 import { currentBranch } from '../../kit/play/branches.ts';
 import { run, scriptOf } from '../../kit/play/history.ts';
-import { filesAt } from '../../kit/worlds/lsm/files.ts';
-import { storageLab } from '../../kit/worlds/lsm/scenario.ts';
-import { bytesOf } from '../../kit/worlds/projections/files.ts';
+import { bytesOf } from '../../systems/disk/projection.ts';
+import { filesAt } from '../../systems/store/lsm/files.ts';
+import { storageLab } from '../../systems/store/lsm/scenario.ts';
+import type { ListedFile } from '../../systems/store/lsm/zip.ts';
 
 export function labFiles(): ListedFile[] {
   const saved = savedRun(storageLab);

@@ -11,16 +11,16 @@ await replay(run, run.openTicks);
 <script lang="ts">
 // The live cluster on the home page, whose servers can be killed and restarted. It has no timeline.
 import { onMount, untrack } from 'svelte';
-import ClusterMap from '../../kit/draw/cluster/ClusterMap.svelte';
-import { machineName } from '../../kit/draw/cluster/names.ts';
+import ClusterMap from '../../systems/database/draw/ClusterMap.svelte';
+import { machineName } from '../../kit/text/names.ts';
 import { LivePlayer } from '../../kit/play/live-player.svelte.ts';
-import { counted } from '../../kit/ui/format.ts';
+import { counted } from '../../kit/text/format.ts';
 import Icon from '../../kit/ui/Icon.svelte';
 import LiveButton from '../../kit/ui/LiveButton.svelte';
-import Menu from '../../kit/ui/Menu.svelte';
+import Menu from '../../systems/database/draw/Menu.svelte';
 import Prose from '../../kit/ui/Prose.svelte';
-import { moneyIn } from '../../kit/worlds/database/state.ts';
-import { leadersOf, nodeOf } from '../../kit/worlds/projections/cluster.ts';
+import { moneyIn } from '../../systems/database/state.ts';
+import { leadersOf, nodeOf } from '../../systems/raft/projection/state.ts';
 import { DatabaseSource } from './run/database-source.svelte.ts';
 import { kill } from './view/faults.ts';
 import { narrate } from './view/narration.ts';

@@ -19,13 +19,13 @@ function takeOpening(): ReactiveRun {
 // The live cluster: an endless run of the distributed database that the reader can break, rewind
 // and zoom into. docs/decisions/0034-live-cluster.md explains the design.
 import { onMount, tick, untrack } from 'svelte';
-import type { DatabaseAction } from '../../kit/worlds/database/actions.ts';
-import { moneyIn } from '../../kit/worlds/database/state.ts';
-import { counted } from '../../kit/ui/format.ts';
+import type { DatabaseAction } from '../../systems/database/actions.ts';
+import { moneyIn } from '../../systems/database/state.ts';
+import { counted } from '../../kit/text/format.ts';
 import Lazy, { preload } from '../../kit/ui/Lazy.svelte';
 import { LivePlayer } from '../../kit/play/live-player.svelte.ts';
 import { isEmbedded } from '../../kit/page/keep-run.svelte.ts';
-import { clearLink, figureOfLink, reveal } from '../../kit/page/link-figure.ts';
+import { clearLink, figureOfLink, reveal } from '../../kit/play/link-figure.ts';
 import IncidentLayout from './incidents/IncidentLayout.svelte';
 import { INCIDENTS } from './incidents/incidents.ts';
 import {
@@ -39,7 +39,7 @@ import { DatabaseSource } from './run/database-source.svelte.ts';
 import type { LiveSetup } from './run/setup.ts';
 import { actionName } from './view/faults.ts';
 import LiveActions from './view/LiveActions.svelte';
-import LiveChart from '../../kit/draw/cluster/LiveChart.svelte';
+import LiveChart from '../../systems/database/draw/LiveChart.svelte';
 import LiveMap from './view/LiveMap.svelte';
 import LiveFigure from '../../kit/ui/LiveFigure.svelte';
 import Prose from '../../kit/ui/Prose.svelte';

@@ -3,8 +3,8 @@
 // advice. Its second view has the servers and their log.
 
 import { onDestroy, onMount } from 'svelte';
+import { counted } from '../../kit/text/format.ts';
 import Figure from '../../kit/ui/Figure.svelte';
-import { counted } from '../../kit/ui/format.ts';
 import { filesIn, type RunAction, runAction } from './actions.ts';
 import { statusOf } from './advice.ts';
 import { Draft } from './draft.svelte.ts';

@@ -1,7 +1,7 @@
 // The wording of index advice, and of the comparison after the reader has tried an index.
 
 import type { IndexAdvice } from '../../../engine/sql/plan/explain/plan-node.ts';
-import { counted, grouped } from '../../kit/ui/format.ts';
+import { counted, grouped } from '../../kit/text/format.ts';
 import { durationText } from './duration-text.ts';
 import type { Cost, Trial, Tuning } from './events.ts';
 import { tokensOf } from './tokens.ts';

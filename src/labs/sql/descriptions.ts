@@ -1,9 +1,9 @@
 // Descriptions of the lab's events.
 
 import type { Descriptions } from '../../kit/events/description.ts';
-import { code, sentence } from '../../kit/play/sentence.ts';
-import { counted } from '../../kit/ui/format.ts';
-import { firstMisestimate } from '../../kit/worlds/sql/misestimate.ts';
+import { counted } from '../../kit/text/format.ts';
+import { code, sentence } from '../../kit/text/sentence.ts';
+import { firstMisestimate } from '../../systems/sql/misestimate.ts';
 import { suggestionsOf, verdictOf } from './advice.ts';
 import { durationText } from './duration-text.ts';
 import { type LabEvent, type Outcome, STOPPED, type Tuning } from './events.ts';

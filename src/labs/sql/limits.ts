@@ -1,6 +1,6 @@
 // The largest files that the lab accepts.
 
-import { grouped } from '../../kit/ui/format.ts';
+import { grouped } from '../../kit/text/format.ts';
 
 /** The store's files are in the tab's memory. */
 export const STORE_BYTES_MAX = 200_000_000;

@@ -1,7 +1,7 @@
 // Combines saved or shared actions with the current ones, and reports the result of their replay.
 
 import type { Run } from '../../kit/play/history.ts';
-import { counted, listText } from '../../kit/ui/format.ts';
+import { counted, listText } from '../../kit/text/format.ts';
 import { filesIn, type LabAction, nameOf, startsDatabase } from './actions.ts';
 import type { LabEvent } from './events.ts';
 

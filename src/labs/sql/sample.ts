@@ -1,6 +1,6 @@
 // The lab's sample data, and the statements that it offers as buttons.
 
-import type { ShopSize } from '../../kit/worlds/sql/shop.ts';
+import type { ShopSize } from '../../systems/sql/shop.ts';
 import { type Connection, type RunAction, runAction } from './actions.ts';
 
 export const SEED = 1;

@@ -1,9 +1,9 @@
 // Divides an action of the lab into steps.
 
 import type { Recorded } from '../../kit/engine.ts';
-import { captionText, GLANCE_MS } from '../../kit/play/caption.ts';
 import { type Passage, STEPS_MAX, type StepDraft } from '../../kit/play/steps.ts';
-import { counted, listText } from '../../kit/ui/format.ts';
+import { captionText, GLANCE_MS } from '../../kit/text/caption.ts';
+import { counted, listText } from '../../kit/text/format.ts';
 import { durationText } from './duration-text.ts';
 import type { LabEvent } from './events.ts';
 import type { LabState, StatementState } from './state.ts';

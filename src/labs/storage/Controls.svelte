@@ -6,8 +6,8 @@ import Prose from '../../kit/ui/Prose.svelte';
 import Switch from '../../kit/ui/Switch.svelte';
 import { LessonButton } from '../../kit/ui/steady.svelte.ts';
 import TextField from '../../kit/ui/TextField.svelte';
-import { type LsmScenario, TEXT_LENGTH_MAX } from '../../kit/worlds/lsm/scenario.ts';
-import type { LsmAction } from '../../kit/worlds/lsm/world.ts';
+import { type LsmScenario, TEXT_LENGTH_MAX } from '../../systems/store/lsm/scenario.ts';
+import type { LsmAction } from '../../systems/store/lsm/world.ts';
 import { type Put, type Suggestion, suggest } from './suggestion.ts';
 
 interface Props {

@@ -1,6 +1,6 @@
 <script lang="ts" module>
 import { isEmbedded, loadRun } from '../../kit/page/keep-run.svelte.ts';
-import { storageLab } from '../../kit/worlds/lsm/scenario.ts';
+import { storageLab } from '../../systems/store/lsm/scenario.ts';
 
 const keepRun = await loadRun(storageLab);
 </script>
@@ -8,7 +8,7 @@ const keepRun = await loadRun(storageLab);
 <script lang="ts">
 // The storage lab: one store, the reader's own keys, and a run that survives a reload.
 import { onMount, setContext } from 'svelte';
-import StoreMap from '../../kit/draw/lsm/StoreMap.svelte';
+import StoreMap from '../../systems/store/draw/map/StoreMap.svelte';
 import { carriedWrite } from '../../kit/page/carried-write.ts';
 import { showLoadFailure } from '../../kit/page/load-failure.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
@@ -41,7 +41,10 @@ $effect(() => {
 
 function saveFiles(): void {
   const { entries, cursor } = player;
-  import('../../kit/page/zip.ts').then((zip) => zip.saveStore(entries, cursor), showLoadFailure);
+  import('../../systems/store/lsm/zip.ts').then(
+    (zip) => zip.saveStore(entries, cursor),
+    showLoadFailure,
+  );
 }
 </script>
 

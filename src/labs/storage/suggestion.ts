@@ -1,9 +1,9 @@
 // The lab's suggested press, which leads a newcomer through the life of one key. It depends only on
 // the actions so far, so it also follows the other buttons, a rewind and a share link.
 
-import { storageLab } from '../../kit/worlds/lsm/scenario.ts';
-import { short } from '../../kit/worlds/lsm/words.ts';
-import type { LsmAction } from '../../kit/worlds/lsm/world.ts';
+import { storageLab } from '../../systems/store/lsm/scenario.ts';
+import { short } from '../../systems/store/lsm/words.ts';
+import type { LsmAction } from '../../systems/store/lsm/world.ts';
 
 export type Put = Extract<LsmAction, { do: 'put' }>;
 

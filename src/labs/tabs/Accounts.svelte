@@ -1,6 +1,6 @@
 <script lang="ts">
 // Shows the balances at one version, and their total, which never changes.
-import { grouped } from '../../kit/ui/format.ts';
+import { grouped } from '../../kit/text/format.ts';
 import { ALL_MONEY, type Bank } from './bank.ts';
 
 let { bank }: { bank: Bank | undefined } = $props();

@@ -2,8 +2,8 @@
 // One tab's server: its Raft role, and the progress of its replica.
 
 import Server from '../../kit/draw/Server.svelte';
-import { grouped } from '../../kit/ui/format.ts';
-import { letterOf } from '../../kit/worlds/nodes.ts';
+import { grouped } from '../../kit/text/format.ts';
+import { letterOf } from '../../kit/text/nodes.ts';
 import type { TabView } from './protocol.ts';
 import { isSilent } from './situation.ts';
 import { isServer } from './slots.ts';

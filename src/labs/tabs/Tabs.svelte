@@ -3,10 +3,10 @@
 // accounts, and how long the database was unavailable after a tab closed.
 
 import { onMount } from 'svelte';
+import { letterOf } from '../../kit/text/nodes.ts';
 import ConfirmButton from '../../kit/ui/ConfirmButton.svelte';
 import Panel from '../../kit/ui/Panel.svelte';
 import Prose from '../../kit/ui/Prose.svelte';
-import { letterOf } from '../../kit/worlds/nodes.ts';
 import Accounts from './Accounts.svelte';
 import { situationOf } from './situation.ts';
 import { SERVERS, takenSlots } from './slots.ts';

@@ -3,7 +3,7 @@
 // interrupted by closing the tab is completed before any server starts.
 
 import { opfsFiles } from '../../kit/engine.ts';
-import { letterOf } from '../../kit/worlds/nodes.ts';
+import { letterOf } from '../../kit/text/nodes.ts';
 import { filesOf, SERVERS, takeAllSlots, takenSlots } from './slots.ts';
 
 const MARK = 'ferrisdb:tabs:deleting';

@@ -1,6 +1,6 @@
 // Summarizes the database's state in one sentence, with advice if it is unavailable.
 
-import { letterOf } from '../../kit/worlds/nodes.ts';
+import { letterOf } from '../../kit/text/nodes.ts';
 import type { Report, TabView } from './protocol.ts';
 import { SERVERS } from './slots.ts';
 

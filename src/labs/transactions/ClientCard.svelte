@@ -1,7 +1,7 @@
 <script lang="ts">
 // A client's latest transaction: the results of its reads, and the writes that wait for its commit.
-import { hueOf } from '../../kit/draw/lsm/layout.ts';
-import { short, shortKey } from '../../kit/worlds/lsm/words.ts';
+import { hueOf } from '../../systems/store/draw/map/layout.ts';
+import { short, shortKey } from '../../systems/store/lsm/words.ts';
 import { type Client, isRead, operationText } from './operations.ts';
 import { type Access, entryOf, isOpen, keysOf, type LabState, latestOf } from './state.ts';
 

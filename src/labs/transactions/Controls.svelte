@@ -4,7 +4,7 @@ import { rove } from '../../kit/draw/roving.ts';
 import type { Isolation } from '../../kit/engine.ts';
 import type { PlayerOf } from '../../kit/play/player.svelte.ts';
 import type { ActionButton } from '../../kit/play/scenario.ts';
-import { capitalize } from '../../kit/ui/format.ts';
+import { capitalize } from '../../kit/text/format.ts';
 import Prose from '../../kit/ui/Prose.svelte';
 import RadioRow from '../../kit/ui/RadioRow.svelte';
 import { LessonButton } from '../../kit/ui/steady.svelte.ts';

@@ -1,10 +1,11 @@
 <script lang="ts">
 // Draws layout.ts: the versions of each key below the log, and each transaction's bands around them.
 // An entry has two tracks, and the line of a read version runs between them.
-import { machineName } from '../../kit/draw/cluster/names.ts';
-import { hueOf } from '../../kit/draw/lsm/layout.ts';
+
 import Server from '../../kit/draw/Server.svelte';
-import { shortKey, visible } from '../../kit/worlds/lsm/words.ts';
+import { machineName } from '../../kit/text/names.ts';
+import { hueOf } from '../../systems/store/draw/map/layout.ts';
+import { shortKey, visible } from '../../systems/store/lsm/words.ts';
 import { SERVERS, SPLIT_KEY, serverOf } from './cluster.ts';
 import LogHeader from './LogHeader.svelte';
 import { type Area, type Bar, columnOf, layoutOf } from './layout.ts';

@@ -1,8 +1,8 @@
 // The code behind the lab's steps. story.ts names one of these for each event.
 
-import { type Breakpoints, labeled, plain } from '../../kit/code/breakpoint.ts';
-import { FIND_ABORT } from '../../kit/events/breakpoints/database.ts';
-import { ELECTED } from '../../kit/events/breakpoints/raft.ts';
+import { type Breakpoints, labeled, plain } from '../../kit/play/breakpoint.ts';
+import { FIND_ABORT } from '../../systems/database/common-breakpoints.ts';
+import { ELECTED } from '../../systems/raft/common-breakpoints.ts';
 
 const CLIENT = 'engine/distributed/client/transaction.ts';
 const COMMIT = { path: CLIENT, symbol: 'SteppedTransaction.commit' };

@@ -8,7 +8,7 @@ import {
   successor,
   utf8,
 } from '../../kit/engine.ts';
-import { short, shortKey } from '../../kit/worlds/lsm/words.ts';
+import { short, shortKey } from '../../systems/store/lsm/words.ts';
 
 export const CLIENTS = ['Ann', 'Bob'] as const;
 export type Client = (typeof CLIENTS)[number];

@@ -3,7 +3,7 @@
 //
 // Each round is judged alone, from the data that it began with. A client's transactions keep their order.
 
-import { short, shortKey } from '../../kit/worlds/lsm/words.ts';
+import { short, shortKey } from '../../systems/store/lsm/words.ts';
 import { compareKeys, contains, isRead, spanOf } from './operations.ts';
 import { dataOf, entryOf, isOpen, type LabState, type Transaction } from './state.ts';
 import { sum } from './values.ts';

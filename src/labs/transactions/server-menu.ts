@@ -1,6 +1,6 @@
 // The menu of a storage server or of the coordinators, whose operation the selected client performs.
 
-import { machineName } from '../../kit/draw/cluster/names.ts';
+import { machineName } from '../../kit/text/names.ts';
 import { SERVERS, SPLIT_KEY } from './cluster.ts';
 import { type Client, type Operation, operationsOf, operationText } from './operations.ts';
 import { endingsOf } from './scenario.ts';

@@ -3,12 +3,12 @@
 
 import type { Isolation, Recorded } from '../../kit/engine.ts';
 import type { Descriptions } from '../../kit/events/description.ts';
-import { type CaptionSource, GLANCE_MS } from '../../kit/play/caption.ts';
-import { code, sentence } from '../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../kit/play/steps.ts';
-import { listText, plural } from '../../kit/ui/format.ts';
-import { shortKey, word } from '../../kit/worlds/lsm/words.ts';
-import { letterOf } from '../../kit/worlds/nodes.ts';
+import { type CaptionSource, GLANCE_MS } from '../../kit/text/caption.ts';
+import { listText, plural } from '../../kit/text/format.ts';
+import { letterOf } from '../../kit/text/nodes.ts';
+import { code, sentence } from '../../kit/text/sentence.ts';
+import { shortKey, word } from '../../systems/store/lsm/words.ts';
 import { contains, isRead, spanOf, targetText } from './operations.ts';
 import { presetOf } from './presets.ts';
 import { staleReadsOf } from './stale-reads.ts';

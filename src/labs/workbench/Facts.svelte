@@ -1,7 +1,7 @@
 <script lang="ts">
 // The workbench's key metrics, from the latest reading.
 
-import { plural } from '../../kit/ui/format.ts';
+import { plural } from '../../kit/text/format.ts';
 import type { Point } from './points.ts';
 import type { Reading } from './protocol.ts';
 import { shortBytes, shortCount } from './sizes.ts';

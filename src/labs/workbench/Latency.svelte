@@ -2,7 +2,7 @@
 // Latencies since the database was opened, as measured by the clients and by the engine.
 
 import type { LatencySummary, MeasuredKind } from '../../kit/engine.ts';
-import { grouped } from '../../kit/ui/format.ts';
+import { grouped } from '../../kit/text/format.ts';
 import { latencyBars } from './latency-view.ts';
 import { OPERATIONS, type OperationName } from './load.ts';
 import type { MeterReading } from './meters.ts';

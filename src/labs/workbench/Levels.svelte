@@ -1,6 +1,6 @@
 <script lang="ts">
 // Shows how full the memtable and each level are, and the thresholds for write stalls.
-import { cssPercent, grouped } from '../../kit/ui/format.ts';
+import { cssPercent, grouped } from '../../kit/text/format.ts';
 import type { LevelBar } from './levels-view.ts';
 import { shortBytes } from './sizes.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The workload controls: presets, and a field for every setting.
-import { grouped } from '../../kit/ui/format.ts';
+import { grouped } from '../../kit/text/format.ts';
 import {
   KEY_ORDERS,
   type KeyOrder,

@@ -5,8 +5,8 @@
 // reading several times a second. The page only draws the readings.
 
 import { onMount } from 'svelte';
+import { plural } from '../../kit/text/format.ts';
 import ConfirmButton from '../../kit/ui/ConfirmButton.svelte';
-import { plural } from '../../kit/ui/format.ts';
 import Lazy from '../../kit/ui/Lazy.svelte';
 import Panel from '../../kit/ui/Panel.svelte';
 import { bench } from './bench.svelte.ts';

@@ -7,8 +7,8 @@ import {
   type VerifyReport,
 } from '../../kit/engine.ts';
 import { WorkerClient, type WorkerError } from '../../kit/page/worker-client.ts';
+import { counted, grouped } from '../../kit/text/format.ts';
 import { download } from '../../kit/ui/download.ts';
-import { counted, grouped } from '../../kit/ui/format.ts';
 import type { Host } from './host.ts';
 import { LOAD_DEFAULT, type LoadSettings, validateLoad } from './load.ts';
 import { defaultTuning, START_OPENING, START_TUNING } from './options.ts';

@@ -1,9 +1,10 @@
 <script lang="ts">
 // The newest entries of each log, beside the ring. An entry shows its term, as in the Raft paper.
-import { colorOfTerm } from '../../kit/draw/logs/layout.ts';
-import { letterOf } from '../../kit/worlds/nodes.ts';
-import { lastIndex } from '../../kit/worlds/projections/cluster-log.ts';
-import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
+
+import { letterOf } from '../../kit/text/nodes.ts';
+import { colorOfTerm } from '../../systems/raft/draw/logs/layout.ts';
+import { lastIndex } from '../../systems/raft/projection/log.ts';
+import type { NodeView } from '../../systems/raft/projection/node.ts';
 
 let { nodes }: { nodes: readonly NodeView[] } = $props();
 

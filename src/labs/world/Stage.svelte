@@ -1,17 +1,18 @@
 <script lang="ts">
 // The lab's drawing, with a menu at the selected server or message. Time stops while a menu is open.
-import type { Selection } from '../../kit/draw/cluster-selection.ts';
-import LogMap from '../../kit/draw/logs/LogMap.svelte';
-import { buttonsFor } from '../../kit/draw/raft/selection-buttons.ts';
+
 import type { Write } from '../../kit/page/carried-write.ts';
 import type { ActionButton } from '../../kit/play/scenario.ts';
+import { letterOf } from '../../kit/text/nodes.ts';
 import Actions from '../../kit/ui/Actions.svelte';
-import { letterOf } from '../../kit/worlds/nodes.ts';
-import { nodeOf } from '../../kit/worlds/projections/cluster.ts';
-import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
-import type { ClusterAction } from '../../kit/worlds/raft/actions.ts';
-import { crash, linkMove, moveServer, requestIn, restart } from '../../kit/worlds/raft/moves.ts';
-import { sidesOf } from '../../kit/worlds/raft/sides.ts';
+import type { ClusterAction } from '../../systems/raft/actions.ts';
+import LogMap from '../../systems/raft/draw/logs/LogMap.svelte';
+import type { Selection } from '../../systems/raft/draw/selection.ts';
+import { buttonsFor } from '../../systems/raft/draw/selection-buttons.ts';
+import { crash, linkMove, moveServer, requestIn, restart } from '../../systems/raft/moves.ts';
+import type { NodeView } from '../../systems/raft/projection/node.ts';
+import { nodeOf } from '../../systems/raft/projection/state.ts';
+import { sidesOf } from '../../systems/raft/sides.ts';
 import { fieldsOf, titleOf } from './messages.ts';
 import type { RaftPlayer } from './player.svelte.ts';
 

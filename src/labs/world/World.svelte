@@ -1,6 +1,6 @@
 <script lang="ts" module>
 import { isEmbedded, loadRun } from '../../kit/page/keep-run.svelte.ts';
-import { clearLink, figureOfLink, reveal } from '../../kit/page/link-figure.ts';
+import { clearLink, figureOfLink, reveal } from '../../kit/play/link-figure.ts';
 import { clusterOfSize, clusters, OFFERED_SIZES, SIZES } from './scenario.ts';
 import { SWARM_TITLES, swarmId } from './swarm-names.ts';
 
@@ -28,12 +28,12 @@ const opened = await load(linkedId() ?? lastId, Number(lastSeed));
 // the main actions, and a panel below it has the presets and the choice of cluster.
 
 import { onMount, setContext } from 'svelte';
-import { columnsOf } from '../../kit/draw/logs/layout.ts';
-import ClusterFigure from '../../kit/draw/raft/ClusterFigure.svelte';
-import TermTape from '../../kit/draw/TermTape.svelte';
+import { columnsOf } from '../../systems/raft/draw/logs/layout.ts';
+import ClusterFigure from '../../systems/raft/draw/RaftFigure.svelte';
+import TermTape from '../../systems/raft/draw/TermTape.svelte';
 import { carriedWrite } from '../../kit/page/carried-write.ts';
 import Actions from '../../kit/ui/Actions.svelte';
-import { plural } from '../../kit/ui/format.ts';
+import { plural } from '../../kit/text/format.ts';
 import Panel from '../../kit/ui/Panel.svelte';
 import Controls from './Controls.svelte';
 import LogTails from './LogTails.svelte';

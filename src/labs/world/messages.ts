@@ -1,16 +1,16 @@
 // Describes a single message: its fields, and the effect of its arrival.
 
 import { peekMessage, type Recorded, text, type WorldEvent } from '../../kit/engine.ts';
-import type { Caption } from '../../kit/play/caption.ts';
 import { actionsAt } from '../../kit/play/history.ts';
 import type { PlayerOf } from '../../kit/play/player.svelte.ts';
-import { sentence } from '../../kit/play/sentence.ts';
-import { capitalize, plural } from '../../kit/ui/format.ts';
-import { short } from '../../kit/worlds/lsm/words.ts';
-import { isClient, letterOf } from '../../kit/worlds/nodes.ts';
-import type { MessageView } from '../../kit/worlds/projections/cluster-network.ts';
-import { WAIT } from '../../kit/worlds/raft/moves.ts';
-import type { ClusterScenario } from '../../kit/worlds/raft/scenario.ts';
+import type { Caption } from '../../kit/text/caption.ts';
+import { capitalize, plural } from '../../kit/text/format.ts';
+import { isClient, letterOf } from '../../kit/text/nodes.ts';
+import { sentence } from '../../kit/text/sentence.ts';
+import { WAIT } from '../../systems/raft/moves.ts';
+import type { MessageView } from '../../systems/raft/projection/network.ts';
+import type { ClusterScenario } from '../../systems/raft/scenario.ts';
+import { short } from '../../systems/store/lsm/words.ts';
 
 type ClusterPlayer = PlayerOf<ClusterScenario>;
 type Field = readonly [name: string, value: string];

@@ -3,13 +3,13 @@
 
 import type { WorldEvent } from '../../kit/engine.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
-import type { ClusterState } from '../../kit/worlds/projections/cluster.ts';
-import type { ClusterAction } from '../../kit/worlds/raft/actions.ts';
-import { Clock, type Course } from '../../kit/worlds/raft/clock.svelte.ts';
-import { idleTicksOf } from '../../kit/worlds/raft/idle.ts';
-import { stateText } from '../../kit/worlds/raft/log-story.ts';
-import type { ClusterWorld } from '../../kit/worlds/raft/world.ts';
-import { ms } from '../../kit/worlds/time.ts';
+import { ms } from '../../kit/text/time.ts';
+import type { ClusterAction } from '../../systems/raft/actions.ts';
+import { Clock, type Course } from '../../systems/raft/clock.svelte.ts';
+import { idleTicksOf } from '../../systems/raft/idle.ts';
+import { stateText } from '../../systems/raft/log-story.ts';
+import type { ClusterState } from '../../systems/raft/projection/state.ts';
+import type { ClusterWorld } from '../../systems/raft/world.ts';
 import { arrivalText } from './messages.ts';
 import { SLOWDOWN } from './scenario.ts';
 import { untilResponse } from './waiting-request.ts';

@@ -3,9 +3,9 @@
 // Raft, because pre-vote prevents most split votes, and check-quorum soon deposes a stale leader.
 
 import { FIRST_CLIENT, majority } from '../../kit/engine.ts';
-import { settle } from '../../kit/worlds/raft/presets.ts';
-import type { ClusterWorld } from '../../kit/worlds/raft/world.ts';
-import { ms } from '../../kit/worlds/time.ts';
+import { ms } from '../../kit/text/time.ts';
+import { settle } from '../../systems/raft/presets.ts';
+import type { ClusterWorld } from '../../systems/raft/world.ts';
 
 const WAIT_TICKS = ms(1500);
 

@@ -1,13 +1,13 @@
 // The scenarios of the Raft lab, which links from the console also open.
 
-import { buttonOf } from '../../kit/worlds/raft/actions.ts';
-import { narrateLogMap } from '../../kit/worlds/raft/log-story.ts';
-import { ELECT_A } from '../../kit/worlds/raft/moves.ts';
+import { buttonOf } from '../../systems/raft/actions.ts';
+import { narrateLogMap } from '../../systems/raft/log-story.ts';
+import { ELECT_A } from '../../systems/raft/moves.ts';
 import {
   type ClusterOptions,
   type ClusterScenario,
   clusterScenario,
-} from '../../kit/worlds/raft/scenario.ts';
+} from '../../systems/raft/scenario.ts';
 import { PRESETS } from './presets.ts';
 
 export const SIZES = [1, 2, 3, 4, 5, 6, 7] as const;

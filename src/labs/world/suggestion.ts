@@ -2,13 +2,9 @@
 // a refused vote. It depends on the cluster's state, so it also continues whatever the reader began.
 
 import type { Write } from '../../kit/page/carried-write.ts';
-import { short } from '../../kit/worlds/lsm/words.ts';
-import { letterOf } from '../../kit/worlds/nodes.ts';
-import { type ClusterState, leadersOf } from '../../kit/worlds/projections/cluster.ts';
-import { lastIndex } from '../../kit/worlds/projections/cluster-log.ts';
-import type { NodeView } from '../../kit/worlds/projections/cluster-node.ts';
-import type { ClusterAction } from '../../kit/worlds/raft/actions.ts';
-import { laggardOf } from '../../kit/worlds/raft/log-story.ts';
+import { letterOf } from '../../kit/text/nodes.ts';
+import type { ClusterAction } from '../../systems/raft/actions.ts';
+import { laggardOf } from '../../systems/raft/log-story.ts';
 import {
   crash,
   ELECT_A,
@@ -19,9 +15,13 @@ import {
   SETTLING,
   WAIT,
   workingLeader,
-} from '../../kit/worlds/raft/moves.ts';
-import { sidesOf } from '../../kit/worlds/raft/sides.ts';
-import { reachOf } from '../../kit/worlds/raft/situation.ts';
+} from '../../systems/raft/moves.ts';
+import { lastIndex } from '../../systems/raft/projection/log.ts';
+import type { NodeView } from '../../systems/raft/projection/node.ts';
+import { type ClusterState, leadersOf } from '../../systems/raft/projection/state.ts';
+import { sidesOf } from '../../systems/raft/sides.ts';
+import { reachOf } from '../../systems/raft/situation.ts';
+import { short } from '../../systems/store/lsm/words.ts';
 import { FAILOVER_SERVERS_MIN } from './scenario.ts';
 
 export interface Suggestion {

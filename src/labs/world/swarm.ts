@@ -12,8 +12,8 @@ import {
   type SwarmScenario,
   swarmWorld,
 } from '../../kit/engine.ts';
-import type { ClusterScenario } from '../../kit/worlds/raft/scenario.ts';
-import type { ClusterWorld } from '../../kit/worlds/raft/world.ts';
+import type { ClusterScenario } from '../../systems/raft/scenario.ts';
+import type { ClusterWorld } from '../../systems/raft/world.ts';
 import { labScenario } from './scenario.ts';
 import { SWARM_TITLES, swarmId } from './swarm-names.ts';
 

@@ -2,11 +2,11 @@
 
 import { actionsAt, run } from '../../kit/play/history.ts';
 import type { PlayerOf } from '../../kit/play/player.svelte.ts';
-import { leadersOf } from '../../kit/worlds/projections/cluster.ts';
-import type { ClusterAction } from '../../kit/worlds/raft/actions.ts';
-import type { ClusterScenario } from '../../kit/worlds/raft/scenario.ts';
-import { reachOf } from '../../kit/worlds/raft/situation.ts';
-import { ms } from '../../kit/worlds/time.ts';
+import { ms } from '../../kit/text/time.ts';
+import type { ClusterAction } from '../../systems/raft/actions.ts';
+import { leadersOf } from '../../systems/raft/projection/state.ts';
+import type { ClusterScenario } from '../../systems/raft/scenario.ts';
+import { reachOf } from '../../systems/raft/situation.ts';
 
 const REPAIRS: readonly ClusterAction['do'][] = ['restart', 'resume', 'heal', 'partition'];
 /** Enough for a heartbeat, and for the round trips in which a follower catches up. */

@@ -1,6 +1,6 @@
 // Runs a console sample, and writes the transcript under it. Everything printed stays text.
 
-import { consoleText, valueText } from '../../kit/runner/console-text.ts';
+import { consoleText, valueText } from '../../tools/runner/console-text.ts';
 import { type Printed, type Statement, withScratchConsole } from './scratch-console.ts';
 
 export interface Sample {
@@ -12,7 +12,8 @@ export interface Sample {
 /** Defined by console-global.ts. Loading the engine opens no database. */
 declare const ferrisdb: { load(): Promise<Parameters<typeof withScratchConsole>[0]> };
 
-const findFigures = async () => (await import('../../kit/console/page-figures.ts')).figureCopies();
+const findFigures = async () =>
+  (await import('../../tools/console/page-figures.ts')).figureCopies();
 
 /** A dump has a title, and then a heading that is indented past the columns of bytes. */
 const DUMP = /^.+\n {40}/;

@@ -1,8 +1,8 @@
 // The reading order, from the tables of engine/README.md: three paths by function, and the core, which
 // is the set of engine files that hold its ideas.
 
-import type { SymbolName } from '../../kit/code/breakpoint.ts';
-import { findDeclaration } from '../../kit/code/symbols.ts';
+import type { SymbolName } from '../../kit/play/breakpoint.ts';
+import { findDeclaration } from '../../tools/code/symbols.ts';
 import { textOf } from '../status/source.ts';
 
 export interface CoreFile {

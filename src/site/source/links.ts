@@ -5,8 +5,8 @@ import { relative } from 'node:path';
 import * as ts from '@typescript/native/ast';
 import { SymbolFlags, type Symbol as TypedName } from '@typescript/native/sync';
 import { type CheckedFiles, checkFiles, descendantsOf } from '../../build/type-checker.ts';
-import { sourceUrl } from '../../kit/code/source-url.ts';
-import { type Declaration, declarationsIn } from '../../kit/code/symbols.ts';
+import { sourceUrl } from '../../kit/page/source-url.ts';
+import { type Declaration, declarationsIn } from '../../tools/code/symbols.ts';
 import { textOf } from '../status/source.ts';
 
 let loaded: { readonly version: string; readonly files: CheckedFiles } | undefined;

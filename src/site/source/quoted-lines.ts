@@ -1,7 +1,7 @@
 // Selects the lines of a function that a listing shows.
 
-import type { SymbolName } from '../../kit/code/breakpoint.ts';
-import { findDeclaration } from '../../kit/code/symbols.ts';
+import type { SymbolName } from '../../kit/play/breakpoint.ts';
+import { findDeclaration } from '../../tools/code/symbols.ts';
 
 /** A longer doc comment is a contract for callers, and would outweigh an excerpt. */
 const DOC_LINES_MAX = 5;

@@ -14,7 +14,7 @@ import { group } from 'd3';
 import { type HTMLElement, parse } from 'node-html-parser';
 import { momentOf } from '../../kit/cue/answer.ts';
 import type { PlannedCue } from '../../kit/cue/cue.ts';
-import { figureOfLink } from '../../kit/page/link-figure.ts';
+import { figureOfLink } from '../../kit/play/link-figure.ts';
 import { drawStill, pictureOf } from './draw-still.ts';
 import type { FigureSource, PageRecord } from './page-record.ts';
 

@@ -1,7 +1,8 @@
 <script lang="ts">
 // A store below the edit of its source.
-import StoreMap from '../../kit/draw/lsm/StoreMap.svelte';
+
 import type { AnyPlayer } from '../../kit/play/player.svelte.ts';
+import StoreMap from '../../systems/store/draw/map/StoreMap.svelte';
 
 interface Props {
   player: AnyPlayer;

@@ -2,16 +2,16 @@
 // The tour: one stop at a time, selected by the URL's fragment. A stop has one button, which makes
 // each of its presses and then leads to the next stop.
 import { onMount, tick, untrack } from 'svelte';
-import Card from '../../kit/draw/lsm/Card.svelte';
 import { fragmentOf, TEXT_LENGTH_MAX } from '../../kit/page/carried-write.ts';
-import { whenIdle } from '../../kit/page/idle.ts';
 import { showLoadFailure } from '../../kit/page/load-failure.ts';
 import { scriptOf } from '../../kit/play/history.ts';
+import { whenIdle } from '../../kit/play/idle.ts';
 import Figure from '../../kit/ui/Figure.svelte';
 import Icon from '../../kit/ui/Icon.svelte';
 import Prose from '../../kit/ui/Prose.svelte';
 import { LessonButton } from '../../kit/ui/steady.svelte.ts';
 import TextField from '../../kit/ui/TextField.svelte';
+import Card from '../../systems/store/draw/map/Card.svelte';
 import { DEFAULT_WRITE, pressStarts } from './scene.ts';
 import { preload, SCENES } from './scenes.ts';
 import { anchorOf, stopOf, stops } from './stops.ts';

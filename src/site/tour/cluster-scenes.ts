@@ -1,26 +1,21 @@
 // The stops of the tour that show a Raft cluster. Two of its five servers are cut off during the
 // write, so the reader sees that a majority suffices, and why the next leader still has the write.
 
-import LogMap from '../../kit/draw/logs/LogMap.svelte';
 import { FIRST_CLIENT } from '../../kit/engine.ts';
 import type { Write } from '../../kit/page/carried-write.ts';
-import type { CaptionSource } from '../../kit/play/caption.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
-import { sentence } from '../../kit/play/sentence.ts';
 import type { StepDrafts } from '../../kit/play/steps.ts';
-import type { ClusterAction } from '../../kit/worlds/raft/actions.ts';
-import { motionUntil } from '../../kit/worlds/raft/ending.ts';
-import { entryParts } from '../../kit/worlds/raft/entries.ts';
-import {
-  CHOSEN_CANDIDATES,
-  request,
-  SETTLING,
-  WITHOUT_D_AND_E,
-} from '../../kit/worlds/raft/moves.ts';
-import type { ClusterPassage } from '../../kit/worlds/raft/narrate.ts';
-import { clusterScenario } from '../../kit/worlds/raft/scenario.ts';
-import { partsOf } from '../../kit/worlds/raft/situation.ts';
-import type { ClusterWorld } from '../../kit/worlds/raft/world.ts';
+import type { CaptionSource } from '../../kit/text/caption.ts';
+import { sentence } from '../../kit/text/sentence.ts';
+import type { ClusterAction } from '../../systems/raft/actions.ts';
+import LogMap from '../../systems/raft/draw/logs/LogMap.svelte';
+import { motionUntil } from '../../systems/raft/ending.ts';
+import { entryParts } from '../../systems/raft/entries.ts';
+import { CHOSEN_CANDIDATES, request, SETTLING, WITHOUT_D_AND_E } from '../../systems/raft/moves.ts';
+import type { ClusterPassage } from '../../systems/raft/narrate.ts';
+import { clusterScenario } from '../../systems/raft/scenario.ts';
+import { partsOf } from '../../systems/raft/situation.ts';
+import type { ClusterWorld } from '../../systems/raft/world.ts';
 import { type Press, type Scene, writeText } from './scene.ts';
 
 const [A, B, C, D, E] = [1, 2, 3, 4, 5] as const;

@@ -3,8 +3,8 @@
 
 import { edits, LsmWorld } from 'virtual:store-without/a-write-counts-as-durable-without-a-sync';
 import type { Write } from '../../kit/page/carried-write.ts';
-import { LOST } from '../../kit/play/concepts.ts';
-import { sentence } from '../../kit/play/sentence.ts';
+import { LOST } from '../../kit/text/concepts.ts';
+import { sentence } from '../../kit/text/sentence.ts';
 import EditedStore from './EditedStore.svelte';
 import { type Scene, writeText } from './scene.ts';
 import { appendStep, CUT, outageStep, putPress, storeScene } from './store-scenes.ts';

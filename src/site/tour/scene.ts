@@ -3,11 +3,11 @@
 
 import type { Component } from 'svelte';
 import type { Write } from '../../kit/page/carried-write.ts';
-import type { Caption } from '../../kit/play/caption.ts';
 import type { AnyPlayer } from '../../kit/play/player.svelte.ts';
 import type { AnyAction } from '../../kit/play/scenario.ts';
-import { sentence } from '../../kit/play/sentence.ts';
-import { word } from '../../kit/worlds/lsm/words.ts';
+import type { Caption } from '../../kit/text/caption.ts';
+import { sentence } from '../../kit/text/sentence.ts';
+import { word } from '../../systems/store/lsm/words.ts';
 
 export interface Press {
   readonly label: string;

@@ -1,19 +1,19 @@
 // The stops of the tour that show one store. They run the storage lab's scenario, with their own text.
 
-import { searchLevels } from '../../kit/draw/lsm/layout.ts';
-import StoreMap from '../../kit/draw/lsm/StoreMap.svelte';
 import type { Write } from '../../kit/page/carried-write.ts';
-import type { CaptionSource } from '../../kit/play/caption.ts';
-import { DURABLE, LOST } from '../../kit/play/concepts.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
-import { sentence } from '../../kit/play/sentence.ts';
 import type { StepDraft, StepDrafts } from '../../kit/play/steps.ts';
-import { type LsmPassage, tableLegs } from '../../kit/worlds/lsm/background-story.ts';
-import { type LsmScenario, storageLab } from '../../kit/worlds/lsm/scenario.ts';
-import { allPlaces, type LsmState, type Place, partOf } from '../../kit/worlds/lsm/state.ts';
-import { word } from '../../kit/worlds/lsm/words.ts';
-import type { LsmAction } from '../../kit/worlds/lsm/world.ts';
-import { paced } from '../../kit/worlds/store/paced.ts';
+import type { CaptionSource } from '../../kit/text/caption.ts';
+import { DURABLE, LOST } from '../../kit/text/concepts.ts';
+import { sentence } from '../../kit/text/sentence.ts';
+import { searchLevels } from '../../systems/store/draw/map/layout.ts';
+import StoreMap from '../../systems/store/draw/map/StoreMap.svelte';
+import { type LsmPassage, tableLegs } from '../../systems/store/lsm/background-story.ts';
+import { type LsmScenario, storageLab } from '../../systems/store/lsm/scenario.ts';
+import { allPlaces, type LsmState, type Place, partOf } from '../../systems/store/lsm/state.ts';
+import { word } from '../../systems/store/lsm/words.ts';
+import type { LsmAction } from '../../systems/store/lsm/world.ts';
+import { paced } from '../../systems/store/paced.ts';
 import { type Press, type Scene, writeText } from './scene.ts';
 
 interface StoreStop extends Partial<Pick<LsmScenario, 'create' | 'poster' | 'setupCount'>> {

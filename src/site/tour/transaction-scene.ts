@@ -3,9 +3,8 @@
 
 import type { Write } from '../../kit/page/carried-write.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
-import { sentence } from '../../kit/play/sentence.ts';
 import type { StepDrafts } from '../../kit/play/steps.ts';
-import { word } from '../../kit/worlds/lsm/words.ts';
+import { sentence } from '../../kit/text/sentence.ts';
 import { SPLIT_KEY } from '../../labs/transactions/cluster.ts';
 import { operationsOf } from '../../labs/transactions/operations.ts';
 import { transactionLab } from '../../labs/transactions/scenario.ts';
@@ -13,6 +12,7 @@ import type { LabPassage } from '../../labs/transactions/story.ts';
 import { updated } from '../../labs/transactions/suggestion.ts';
 import TransactionMap from '../../labs/transactions/TransactionMap.svelte';
 import { START } from '../../labs/transactions/world.ts';
+import { word } from '../../systems/store/lsm/words.ts';
 import type { Scene } from './scene.ts';
 
 const ann = operationsOf('Ann');

@@ -1,6 +1,6 @@
 // A workshop test case, with the range of steps that it applies to.
 
-import type { Case } from '../../kit/runner/harness.ts';
+import type { Case } from '../../tools/runner/harness.ts';
 
 export interface Check extends Case {
   /** The first step that requires it. */

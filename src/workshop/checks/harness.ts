@@ -1,6 +1,6 @@
 // Builds each step's test harness: the step's own cases, then those of the earlier steps.
 
-import type { Harness } from '../../kit/runner/harness.ts';
+import type { Harness } from '../../tools/runner/harness.ts';
 import type { Check } from './check.ts';
 import { generatedChecks } from './generated.ts';
 import { oneFile } from './one-file.ts';

@@ -1,8 +1,8 @@
 // Reports each mistake once. A missing method or an exception on one line can fail many cases, and
 // only the first of them needs a message and a replay.
 
-import { type Case, type Failure, type Program, thrownText } from '../../kit/runner/harness.ts';
-import { lineOf } from '../../kit/runner/program.ts';
+import { type Case, type Failure, type Program, thrownText } from '../../tools/runner/harness.ts';
+import { lineOf } from '../../tools/runner/program.ts';
 
 /** Wraps cases so that a failure that an earlier case has reported refers to that case. */
 export function withoutRepeats(cases: readonly Case[]): Case[] {

@@ -1,6 +1,6 @@
 // Builders for workshop test cases, each a property of the store plus runs that could violate it.
 
-import type { Case, Failure, Program } from '../../kit/runner/harness.ts';
+import type { Case, Failure, Program } from '../../tools/runner/harness.ts';
 import { executeRun, type Fault, type Rules, type RunOptions } from './execute-run.ts';
 import type { Call, Lifetime, Run, SurvivalPolicy } from './lives.ts';
 import { Recorder } from './recorder.ts';

@@ -2,7 +2,7 @@
 // these checks explain the mistakes that the compiler would have caught.
 
 import type { File, Files } from '../../kit/engine.ts';
-import { shown } from '../../kit/runner/shown.ts';
+import { shown } from '../../tools/runner/shown.ts';
 
 /** Method names from other file APIs, mapped to their equivalents here. */
 const OTHER_NAMES_OF_FILES = {

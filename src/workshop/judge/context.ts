@@ -2,7 +2,7 @@
 // expected.
 
 import { FerrisError } from '../../kit/engine.ts';
-import { thrownText } from '../../kit/runner/harness.ts';
+import { thrownText } from '../../tools/runner/harness.ts';
 import type { Call, Ending } from './lives.ts';
 
 /** Describes the exit or power cut before the current open. Returns '' for the first open. */

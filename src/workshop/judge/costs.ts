@@ -7,8 +7,8 @@
 // 3. A store with many files gets one more `compact` for each, in case it merges two at a time.
 
 import { type EngineEvent, FaultyFiles, tracedFiles } from '../../kit/engine.ts';
-import type { Case, Program } from '../../kit/runner/harness.ts';
-import { shown } from '../../kit/runner/shown.ts';
+import type { Case, Program } from '../../tools/runner/harness.ts';
+import { shown } from '../../tools/runner/shown.ts';
 import { type Call, callText, compact } from './lives.ts';
 import { ReaderStore } from './reader-store.ts';
 

@@ -10,8 +10,8 @@
 // 3. Runs are deterministic, so a failing run can be repeated and recorded.
 
 import { crc32, FaultyFiles, Random, tracedFiles } from '../../kit/engine.ts';
-import { type Program, ProgramError } from '../../kit/runner/harness.ts';
-import { lineOf } from '../../kit/runner/program.ts';
+import { type Program, ProgramError } from '../../tools/runner/harness.ts';
+import { lineOf } from '../../tools/runner/program.ts';
 import { afterEnding, reversedRangeHint, throwsText } from './context.ts';
 import { crashPolicyOf } from './crash-policies.ts';
 import { type Call, callText, type Ending, type Lifetime, type Run } from './lives.ts';

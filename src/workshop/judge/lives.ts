@@ -5,7 +5,7 @@
 //
 // Runs are data so that the judge can shrink a failing run by removing parts of it.
 
-import { shown } from '../../kit/runner/shown.ts';
+import { shown } from '../../tools/runner/shown.ts';
 
 /** A call to the store, or to the snapshot or transaction named by `on`. */
 export type Call =

@@ -2,8 +2,8 @@
 // rejects other values with a helpful message.
 
 import type { Files } from '../../kit/engine.ts';
-import { type Answer, type Program, ProgramError } from '../../kit/runner/harness.ts';
-import { listOf, shown } from '../../kit/runner/shown.ts';
+import { type Answer, type Program, ProgramError } from '../../tools/runner/harness.ts';
+import { listOf, shown } from '../../tools/runner/shown.ts';
 import { checkedFiles } from './checked-files.ts';
 import { argumentsOf, type Call, callText } from './lives.ts';
 

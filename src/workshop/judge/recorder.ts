@@ -1,8 +1,8 @@
 // Records a failing run for its replay: calls, disk events and console output, in order, each with
 // the line of the reader's code that caused it.
 
-import { type Program, shortened } from '../../kit/runner/harness.ts';
-import type { RunEntry } from '../../kit/runner/recorded-run.ts';
+import { type Program, shortened } from '../../tools/runner/harness.ts';
+import type { RunEntry } from '../../tools/runner/recorded-run.ts';
 
 /** Limits the events recorded from an infinite loop. */
 const EVENTS_MAX = 5_000;

@@ -1,6 +1,6 @@
 // Failure messages for a call that returned the wrong result.
 
-import { shown } from '../../kit/runner/shown.ts';
+import { shown } from '../../tools/runner/shown.ts';
 import { type Call, callText } from './lives.ts';
 import type { Entry, Returned } from './reader-store.ts';
 import type { Decision, Expected } from './sessions.ts';

@@ -2,8 +2,8 @@
 // open, but must never return a value that was not written.
 
 import { FaultyFiles, tracedFiles } from '../../kit/engine.ts';
-import { type Failure, type Program, ProgramError } from '../../kit/runner/harness.ts';
-import { shown } from '../../kit/runner/shown.ts';
+import { type Failure, type Program, ProgramError } from '../../tools/runner/harness.ts';
+import { shown } from '../../tools/runner/shown.ts';
 import type { RunsCase } from './cases.ts';
 import { type Call, callText } from './lives.ts';
 import { ReaderStore } from './reader-store.ts';

@@ -8,7 +8,7 @@
 //    rewritten with the same value, on a blind write, and on a read-only transaction. An aborted
 //    transaction writes nothing.
 
-import { shown } from '../../kit/runner/shown.ts';
+import { shown } from '../../tools/runner/shown.ts';
 import type { Call } from './lives.ts';
 import type { Entry, Returned } from './reader-store.ts';
 import type { Timeline } from './timeline.ts';

@@ -1,7 +1,7 @@
 // Failure messages for a store that holds the wrong data after it is reopened.
 
 import type { FaultyFiles } from '../../kit/engine.ts';
-import { shown } from '../../kit/runner/shown.ts';
+import { shown } from '../../tools/runner/shown.ts';
 import type { Timeline, Writes } from './timeline.ts';
 
 /** The last power cut. */

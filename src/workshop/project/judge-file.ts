@@ -3,18 +3,18 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileText } from '../../kit/engine.ts';
-import { captionOf, captionText } from '../../kit/play/caption.ts';
-import { codeVerdict } from '../../kit/runner/code-verdict.ts';
+import { captionOf, captionText } from '../../kit/text/caption.ts';
+import { codeVerdict } from '../../tools/runner/code-verdict.ts';
 import type {
   CaseResult,
   CodeMessage,
   CodeReport,
   Comparison,
   Harness,
-} from '../../kit/runner/harness.ts';
-import { judgeCode } from '../../kit/runner/judge-code.ts';
-import { keepDeepStacks } from '../../kit/runner/program.ts';
-import { programOf } from '../../kit/runner/program-in-node.ts';
+} from '../../tools/runner/harness.ts';
+import { judgeCode } from '../../tools/runner/judge-code.ts';
+import { keepDeepStacks } from '../../tools/runner/program.ts';
+import { programOf } from '../../tools/runner/program-in-node.ts';
 import { PROJECTS, type ProjectKind } from './kinds.ts';
 
 export interface Workshop {

@@ -6,10 +6,10 @@ import { registerHooks } from 'node:module';
 import { nodeFiles } from '../../../engine/node.ts';
 import { fileText } from '../../kit/engine.ts';
 import { describeEvent } from '../../kit/events/describe.ts';
-import { captionText } from '../../kit/play/caption.ts';
-import type { RecordedRun } from '../../kit/runner/recorded-run.ts';
-import { scenarioOf } from '../../kit/runner/run/scenario.ts';
-import { toJavaScript } from '../../kit/runner/to-javascript.ts';
+import { captionText } from '../../kit/text/caption.ts';
+import type { RecordedRun } from '../../tools/runner/recorded-run.ts';
+import { scenarioOf } from '../../tools/runner/run/scenario.ts';
+import { toJavaScript } from '../../tools/runner/to-javascript.ts';
 import { harnessOf, STEPS } from '../checks/harness.ts';
 import { judgeFile, type Workshop } from './judge-file.ts';
 

@@ -1,6 +1,6 @@
 // Builds each step's test harness from its cases.
 
-import type { Case, Harness } from '../../kit/runner/harness.ts';
+import type { Case, Harness } from '../../tools/runner/harness.ts';
 import { type Check, checksOf } from './judge/cases.ts';
 import { failureIn } from './judge/outcome-failure.ts';
 import { findDamage, findViolation, isSymptom, type SeedRange } from './judge/search.ts';

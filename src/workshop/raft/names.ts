@@ -1,6 +1,6 @@
 // Editor completions for the `node` that the reader's program receives (solutions/api.ts).
 
-import type { KnownName } from '../../kit/runner/known-names.ts';
+import type { KnownName } from '../../tools/runner/known-names.ts';
 
 /** Each member's signature and description. */
 type Members = Readonly<Record<string, string>>;

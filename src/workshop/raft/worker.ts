@@ -1,6 +1,6 @@
 // The Raft judge's worker. Its name is the step number.
 
-import { serve } from '../../kit/runner/serve.ts';
+import { serve } from '../../tools/runner/serve.ts';
 import { raftHarnessOf } from './checks.ts';
 import { withCosts } from './costs/compare.ts';
 

@@ -2,7 +2,7 @@
 // A console for the reader's store. It runs typed statements, and shows their results and the files.
 import { onMount, tick } from 'svelte';
 import { WorkerClient, type WorkerError } from '../../kit/page/worker-client.ts';
-import LineButton from '../../kit/runner/LineButton.svelte';
+import LineButton from '../../tools/runner/LineButton.svelte';
 import { piecesOf, statusOf } from './file-text.ts';
 import type { Action, FileState, Line, Response } from './protocol.ts';
 import type { Session } from './session.ts';

@@ -5,10 +5,15 @@
 // 3. A power cut loses everything that was not synced.
 
 import { FaultyFiles } from '../../kit/engine.ts';
-import { valueText } from '../../kit/runner/console-text.ts';
-import { type Ambient, type Program, ProgramError, thrownText } from '../../kit/runner/harness.ts';
-import { lineOf } from '../../kit/runner/program.ts';
-import { listOf, shown } from '../../kit/runner/shown.ts';
+import { valueText } from '../../tools/runner/console-text.ts';
+import {
+  type Ambient,
+  type Program,
+  ProgramError,
+  thrownText,
+} from '../../tools/runner/harness.ts';
+import { lineOf } from '../../tools/runner/program.ts';
+import { listOf, shown } from '../../tools/runner/shown.ts';
 import { checkedFiles } from '../judge/checked-files.ts';
 import type { Command, FileState, Line, Response } from './protocol.ts';
 import { type Evaluated, statementOf, type Variables } from './statement.ts';

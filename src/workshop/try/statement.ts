@@ -8,9 +8,9 @@
 // The inner block lets a statement declare a name again. Variables pass from one statement to the
 // next by value, so a closure does not see assignments made by later statements.
 
-import type { AnyNode } from '../../kit/runner/syntax-tree.ts';
-import { declaredNames } from '../../kit/runner/syntax-tree.ts';
-import { withoutTypes } from '../../kit/runner/without-types.ts';
+import type { AnyNode } from '../../tools/runner/syntax-tree.ts';
+import { declaredNames } from '../../tools/runner/syntax-tree.ts';
+import { withoutTypes } from '../../tools/runner/without-types.ts';
 
 export type Variables = Readonly<Record<string, unknown>>;
 

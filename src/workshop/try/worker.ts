@@ -1,8 +1,8 @@
 // The worker of the "Try your store" panel. It sends one response for each command.
 
 import { serveCalls } from '../../kit/page/worker-calls.ts';
-import { keepDeepStacks, loadInBrowser } from '../../kit/runner/program.ts';
-import { programText } from '../../kit/runner/program-text.ts';
+import { keepDeepStacks, loadInBrowser } from '../../tools/runner/program.ts';
+import { programText } from '../../tools/runner/program-text.ts';
 import { Session } from './session.ts';
 
 const session = new Session(async (code, functionName) => {

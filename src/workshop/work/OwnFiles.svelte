@@ -2,9 +2,9 @@
 // A hex viewer for the files of the reader's store, annotated by a layout that the reader writes.
 
 import { onMount } from 'svelte';
-import FileView from '../../kit/draw/FileView.svelte';
 import type { WorkerError } from '../../kit/page/worker-client.ts';
 import Panel from '../../kit/ui/Panel.svelte';
+import FileView from '../../systems/disk/draw/FileView.svelte';
 import { LAYOUT } from './layout-of-solution.ts';
 import { describeBy, type Layout, readLayout } from './layout-text.ts';
 import { ownProgram, programWorker } from './own-program.ts';

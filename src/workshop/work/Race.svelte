@@ -3,9 +3,9 @@
 
 import { onMount } from 'svelte';
 import type { WorkerError } from '../../kit/page/worker-client.ts';
-import RunButton from '../../kit/runner/RunButton.svelte';
-import { cssPercent, grouped } from '../../kit/ui/format.ts';
+import { cssPercent, grouped } from '../../kit/text/format.ts';
 import Panel from '../../kit/ui/Panel.svelte';
+import RunButton from '../../tools/runner/RunButton.svelte';
 import { ownProgram, programWorker } from './own-program.ts';
 import type { Measured, Workload } from './race.ts';
 

@@ -1,7 +1,7 @@
 // Loads the reader's store from this browser, or else the final solution, and runs it in a worker.
 
 import { WorkerClient } from '../../kit/page/worker-client.ts';
-import { programText } from '../../kit/runner/program-text.ts';
+import { programText } from '../../tools/runner/program-text.ts';
 import { solutionOf } from '../solutions.ts';
 import { workshopSteps } from '../steps.ts';
 import { furthestOf, Versions } from '../versions.ts';

@@ -2,7 +2,7 @@
 // backend. Both sync each put before returning.
 
 import { Batch, type Files, Store, text, utf8, type Volume } from '../../kit/engine.ts';
-import type { Program } from '../../kit/runner/harness.ts';
+import type { Program } from '../../tools/runner/harness.ts';
 
 /** The interface that both stores are measured through. */
 interface BenchmarkedStore {

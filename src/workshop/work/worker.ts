@@ -3,8 +3,8 @@
 
 import { type Files, MemoryFiles, memoryFiles, opfsFiles } from '../../kit/engine.ts';
 import { progressPoster, serveCalls } from '../../kit/page/worker-calls.ts';
-import { thrownText } from '../../kit/runner/harness.ts';
-import { loadInBrowser } from '../../kit/runner/program.ts';
+import { thrownText } from '../../tools/runner/harness.ts';
+import { loadInBrowser } from '../../tools/runner/program.ts';
 import { engine, type Measured, race, yours } from './race.ts';
 
 export interface CreatedFile {

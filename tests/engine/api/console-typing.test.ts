@@ -9,8 +9,8 @@ import { CREATORS, EXAMPLES, exampleOf, memberIn } from '../../../engine/console
 import { membersOf } from '../../../engine/console/present.ts';
 import { firstFlush } from '../../../src/chapters/contribute/figures/scenario.ts';
 import { Player } from '../../../src/kit/play/player.svelte.ts';
-import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
-import { clusterScenario } from '../../../src/kit/worlds/raft/scenario.ts';
+import { clusterScenario } from '../../../src/systems/raft/scenario.ts';
+import { storageLab } from '../../../src/systems/store/lsm/scenario.ts';
 import { type Enter, openConsole, pageFigure } from '../../support/console-session.ts';
 
 /** Enters a line without awaiting its result, and returns what is printed until `next` has run. */

@@ -3,7 +3,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { ClusterConsole } from '../../../engine/console/cluster-console.ts';
 import { DatabaseConsole } from '../../../engine/console/database-console.ts';
-import { letterOf } from '../../../src/kit/worlds/nodes.ts';
+import { letterOf } from '../../../src/kit/text/nodes.ts';
 
 const HOME = 'https://example.org/ferrisdb/';
 let d: DatabaseConsole;

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { markChangingText } from '../../../src/build/untranslated.ts';
-import { captionHtml } from '../../../src/kit/play/caption.ts';
+import { captionHtml } from '../../../src/kit/text/caption.ts';
 
 const WRAPPER = '<bdi translate="no" style="display: contents">';
 

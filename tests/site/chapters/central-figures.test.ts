@@ -22,12 +22,12 @@ import { shelvesOf } from '../../../src/chapters/tree/memtable/shelves.ts';
 import { EMPTY, INSERT, skipList } from '../../../src/chapters/tree/skip-list/scenario.ts';
 import { NODES_MAX } from '../../../src/chapters/tree/skip-list/world.ts';
 import { Random } from '../../../src/kit/engine.ts';
-import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkRun } from '../../../src/kit/play/check-scenario.ts';
 import { EVENTS_MAX, scriptOf } from '../../../src/kit/play/history.ts';
 import type { AnyPlayer } from '../../../src/kit/play/player.svelte.ts';
 import { Player } from '../../../src/kit/play/player.svelte.ts';
 import type { AnyAction, AnyScenario } from '../../../src/kit/play/scenario.ts';
+import { captionText } from '../../../src/kit/text/caption.ts';
 import { sentencesAfter } from './sentences.ts';
 
 const OWN_KEYS = [

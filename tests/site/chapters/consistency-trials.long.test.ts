@@ -2,10 +2,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { type Change, CONSISTENCY_TRIALS } from '../../../mutants/trials/consistency.ts';
-import type { AnyTrial } from '../../../src/kit/code/trial.ts';
 import { Random } from '../../../src/kit/engine.ts';
 import { scriptOf } from '../../../src/kit/play/history.ts';
-import { opened } from '../kit/code/replays.ts';
+import type { AnyTrial } from '../../../src/kit/play/trial.ts';
+import { opened } from '../tools/code/replays.ts';
 
 const CANDIDATES = 30;
 const ACTIONS_MAX = 8;

@@ -1,10 +1,10 @@
 // Plays a figure frame by frame, to compare its sentences with the states that are drawn under them.
 
 import { vi } from 'vitest';
-import { captionText } from '../../../src/kit/play/caption.ts';
 import { Player } from '../../../src/kit/play/player.svelte.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../../../src/kit/play/scenario.ts';
 import type { Step } from '../../../src/kit/play/steps.ts';
+import { captionText } from '../../../src/kit/text/caption.ts';
 
 export const FRAME_MS = 50;
 

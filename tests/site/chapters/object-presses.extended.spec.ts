@@ -2,7 +2,7 @@
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { CHANGE_TWICE, KILL } from '../../../src/chapters/operation/change-streams/scenario.ts';
-import { captionText } from '../../../src/kit/play/caption.ts';
+import { captionText } from '../../../src/kit/text/caption.ts';
 import { REFERRALS } from '../../../src/site/referrals.ts';
 import {
   captionOf,

@@ -1,9 +1,9 @@
 // Reads the narration of a figure without drawing any frames.
 
 import { vi } from 'vitest';
-import { captionText } from '../../../src/kit/play/caption.ts';
 import { Player } from '../../../src/kit/play/player.svelte.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../../../src/kit/play/scenario.ts';
+import { captionText } from '../../../src/kit/text/caption.ts';
 
 /** Returns the sentences that the figure plays after `press` has operated its player. */
 export function sentencesAfter<W, A extends AnyAction, S, E extends AnyEvent>(

@@ -7,11 +7,11 @@ import { expect, test } from 'vitest';
 import { joinMethods, joinSums } from '../../../src/chapters/sql/joins/methods-scenario.ts';
 import { memory } from '../../../src/chapters/sql/queries/scenario.ts';
 import { type AnyScenario, scenariosIn } from '../../../src/kit/play/scenario.ts';
-import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
 import { scenarios as challenges } from '../../../src/labs/challenges/all-scenarios.ts';
 import { transactionLab } from '../../../src/labs/transactions/scenario.ts';
 import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
 import { allChapters } from '../../../src/site/contents.ts';
+import { storageLab } from '../../../src/systems/store/lsm/scenario.ts';
 import { pageOf, quotationsIn } from '../pages/listings.ts';
 import { checkStepCode } from './step-code.ts';
 

@@ -1,12 +1,12 @@
 // Checks the code that each step of a figure names, in many histories.
 
 import { expect } from 'vitest';
-import type { CodeEngine } from '../../../src/kit/code/protocol.ts';
-import { codeOfSteps, type StepCode } from '../../../src/kit/code/step-code.ts';
-import { captionText } from '../../../src/kit/play/caption.ts';
 import { missingPhrases } from '../../../src/kit/play/check-scenario.ts';
 import type { AnyScenario } from '../../../src/kit/play/scenario.ts';
-import { opened } from '../kit/code/replays.ts';
+import { captionText } from '../../../src/kit/text/caption.ts';
+import type { CodeEngine } from '../../../src/tools/code/protocol.ts';
+import { codeOfSteps, type StepCode } from '../../../src/tools/code/step-code.ts';
+import { opened } from '../tools/code/replays.ts';
 import { type Actions, buttonHistories, played } from './button-histories.ts';
 
 /** `histories/PAGE.ts` lists whole histories for the controls that are not the scenario's buttons. */

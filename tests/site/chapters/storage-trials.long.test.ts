@@ -3,10 +3,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { STORAGE_TRIALS, type Substitution } from '../../../mutants/trials/storage.ts';
-import { findingsOf } from '../../../src/kit/code/panel/edited-narration.ts';
-import type { Editable, Verdict } from '../../../src/kit/code/protocol.ts';
-import type { AnyTrial } from '../../../src/kit/code/trial.ts';
 import { scriptOf } from '../../../src/kit/play/history.ts';
+import type { AnyTrial } from '../../../src/kit/play/trial.ts';
+import { findingsOf } from '../../../src/tools/code/panel/edited-narration.ts';
+import type { Editable, Verdict } from '../../../src/tools/code/protocol.ts';
 import { openEngine } from '../../support/code-engine.ts';
 
 async function editableOf({ scenario }: AnyTrial): Promise<Editable> {

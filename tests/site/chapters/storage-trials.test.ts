@@ -6,9 +6,9 @@ import { trial as acknowledgedWrites } from '../../../src/chapters/durability/ac
 import { trial as logBytes } from '../../../src/chapters/durability/log-bytes/trial.ts';
 import { trial as compaction } from '../../../src/chapters/tree/compaction/trial.ts';
 import { trial as readPath } from '../../../src/chapters/tree/read-path/trial.ts';
-import type { AnyTrial } from '../../../src/kit/code/trial.ts';
 import { Random } from '../../../src/kit/engine.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
+import type { AnyTrial } from '../../../src/kit/play/trial.ts';
 import { sampleSize } from '../../support/tiers.ts';
 
 const TRIALS: Record<string, AnyTrial> = {

@@ -9,12 +9,12 @@ import { readSurvivors } from '../../../mutants/storage-workshop/survivors.ts';
 import { CONSISTENCY_TRIALS } from '../../../mutants/trials/consistency.ts';
 import { STORAGE_TRIALS } from '../../../mutants/trials/storage.ts';
 import { STORAGE_BUGS } from '../../../mutants/trials/storage-bugs.ts';
-import { type CodeEngine, EditRejected } from '../../../src/kit/code/protocol.ts';
-import { findDeclaration, textOf } from '../../../src/kit/code/symbols.ts';
-import type { AnyTrial } from '../../../src/kit/code/trial.ts';
 import { scriptOf } from '../../../src/kit/play/history.ts';
+import type { AnyTrial } from '../../../src/kit/play/trial.ts';
+import { type CodeEngine, EditRejected } from '../../../src/tools/code/protocol.ts';
+import { findDeclaration, textOf } from '../../../src/tools/code/symbols.ts';
 import { openEngine } from '../../support/code-engine.ts';
-import { opened } from '../kit/code/replays.ts';
+import { opened } from '../tools/code/replays.ts';
 
 /** The histories for each mutant. A slow machine runs them well within the panel's time limit. */
 const RUNS = 20;

@@ -1,7 +1,7 @@
 // Tests the options that Share opens, and what the recipient of a shared exercise sees.
 
 import { expect, test } from '@playwright/test';
-import { captionText, captionOf as toCaption } from '../../../src/kit/play/caption.ts';
+import { captionText, captionOf as toCaption } from '../../../src/kit/text/caption.ts';
 import {
   captionOf,
   type Hooked,

@@ -6,7 +6,7 @@ import { dualWrite } from '../../../src/chapters/operation/change-streams/scenar
 import { DELETE, FLUSH, memtable, put } from '../../../src/chapters/tree/memtable/scenario.ts';
 import { skipList } from '../../../src/chapters/tree/skip-list/scenario.ts';
 import { resultOfRun } from '../../../src/kit/exercise/history.ts';
-import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
+import { storageLab } from '../../../src/systems/store/lsm/scenario.ts';
 import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import {
   captionOf,

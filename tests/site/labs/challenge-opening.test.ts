@@ -1,13 +1,13 @@
 // Counts the banks that a challenge opens, because each opening blocks a phone noticeably.
 
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { inspectAt } from '../../../src/kit/console/inspect-at.ts';
 import { Bank } from '../../../src/labs/challenges/bank.ts';
 import { CHALLENGES, challengeOf } from '../../../src/labs/challenges/challenges.ts';
 import { ANN_PAYS, CHECK, type Move, WAIT } from '../../../src/labs/challenges/moves.ts';
 import { prepareBank } from '../../../src/labs/challenges/opening.ts';
 import { ChallengePlayer } from '../../../src/labs/challenges/player.svelte.ts';
 import { record } from '../../../src/labs/challenges/recording.ts';
+import { inspectAt } from '../../../src/tools/console/inspect-at.ts';
 import { startSuggestion } from './challenge-suggestion.svelte.ts';
 
 beforeEach(() => {

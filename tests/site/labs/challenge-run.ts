@@ -1,9 +1,9 @@
 // Helpers for the tests of the challenges.
 
 import { Fold } from '../../../engine/trace/fold.ts';
-import { captionText } from '../../../src/kit/play/caption.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { Narration } from '../../../src/kit/play/narration.ts';
+import { captionText } from '../../../src/kit/text/caption.ts';
 import type { Challenge } from '../../../src/labs/challenges/challenges.ts';
 import type { Move } from '../../../src/labs/challenges/moves.ts';
 import { suggestedMoves } from '../../../src/labs/challenges/routine.ts';

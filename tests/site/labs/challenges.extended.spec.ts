@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { PROGRESS_KEY } from '../../../src/kit/exercise/progress-key.ts';
-import { captionText } from '../../../src/kit/play/caption.ts';
+import { PROGRESS_KEY } from '../../../src/kit/page/progress-key.ts';
+import { captionText } from '../../../src/kit/text/caption.ts';
 import { CHALLENGES, challengeOf } from '../../../src/labs/challenges/challenges.ts';
 import { MOVES, type Move } from '../../../src/labs/challenges/moves.ts';
 import { replayOf } from '../../../src/labs/challenges/replay.ts';

@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../engine/index.ts';
 import { resultOfRun } from '../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkSteps } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
+import { captionText } from '../../../src/kit/text/caption.ts';
 import { peersOf } from '../../../src/labs/challenges/bank.ts';
 import { buttonsOf } from '../../../src/labs/challenges/buttons.ts';
 import { CHALLENGES, type Challenge } from '../../../src/labs/challenges/challenges.ts';

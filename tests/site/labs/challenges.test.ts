@@ -2,12 +2,10 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { cutsText } from '../../../src/kit/draw/cluster/cuts-text.ts';
-import { placesOf } from '../../../src/kit/draw/cluster/layout.ts';
 import { resultOfRun } from '../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkRewind, checkSteps } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
+import { captionText } from '../../../src/kit/text/caption.ts';
 import { audit, expectedBalances, type Request } from '../../../src/labs/challenges/audit.ts';
 import { buttonsOf } from '../../../src/labs/challenges/buttons.ts';
 import { CHALLENGES, challengeOf } from '../../../src/labs/challenges/challenges.ts';
@@ -28,6 +26,8 @@ import { Rehearsal } from '../../../src/labs/challenges/rehearsal.ts';
 import { replayOf } from '../../../src/labs/challenges/replay.ts';
 import { challengeScenario, winOf } from '../../../src/labs/challenges/scenario.ts';
 import { leaderFor, leadersIn } from '../../../src/labs/challenges/state.ts';
+import { cutsText } from '../../../src/systems/database/draw/cuts-text.ts';
+import { placesOf } from '../../../src/systems/database/draw/layout.ts';
 import { lastSentence, rescueOf, suggestionsAfter } from './challenge-run.ts';
 
 /** Plays the moves, lets every request finish and checks the balances. */

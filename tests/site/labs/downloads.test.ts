@@ -5,11 +5,11 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { fixedClock } from '../../../engine/env/clock.ts';
 import { MemoryFiles, Store, text, utf8 } from '../../../src/kit/engine.ts';
 import { NO_PROGRESS, progressFile } from '../../../src/kit/exercise/progress.ts';
-import { filesInZip, saveStore } from '../../../src/kit/page/zip.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
-import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
-import type { LsmAction } from '../../../src/kit/worlds/lsm/world.ts';
 import { describe } from '../../../src/labs/inspector/describe.ts';
+import { storageLab } from '../../../src/systems/store/lsm/scenario.ts';
+import type { LsmAction } from '../../../src/systems/store/lsm/world.ts';
+import { filesInZip, saveStore } from '../../../src/systems/store/lsm/zip.ts';
 
 afterEach(() => {
   vi.useRealTimers();

@@ -8,7 +8,7 @@ import {
   WINDOW_BYTES,
   windowAt,
   windowFor,
-} from '../../../src/kit/draw/file-view.ts';
+} from '../../../src/systems/disk/draw/file-view.ts';
 import { orderFiles } from './order-files.ts';
 
 const files = orderFiles();

@@ -5,10 +5,10 @@ import { rootBranch } from '../../../src/kit/play/branches.ts';
 import { EVENTS_MAX, run, scriptOf } from '../../../src/kit/play/history.ts';
 import { encodeLink } from '../../../src/kit/play/link.ts';
 import type { AnyScenario } from '../../../src/kit/play/scenario.ts';
-import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
-import { crash } from '../../../src/kit/worlds/raft/moves.ts';
 import { transactionLab } from '../../../src/labs/transactions/scenario.ts';
 import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
+import { crash } from '../../../src/systems/raft/moves.ts';
+import { storageLab } from '../../../src/systems/store/lsm/scenario.ts';
 import { type Hooked, moment, share, startFigure, toTheEnd } from '../../support/browser/figure.ts';
 import { watchForTrouble } from '../../support/browser/pages.ts';
 

@@ -2,16 +2,16 @@
 // commit count and the map in every frame, including those in which the pacer holds it.
 
 import { describe, expect, test } from 'vitest';
-import { throughputOf } from '../../../src/kit/draw/cluster/chart.ts';
-import { machineName } from '../../../src/kit/draw/cluster/names.ts';
 import { CaptionPacer } from '../../../src/kit/play/caption-pacer.ts';
 import { readingMs } from '../../../src/kit/play/pace.ts';
-import type { DatabaseAction } from '../../../src/kit/worlds/database/actions.ts';
-import { leadersOf } from '../../../src/kit/worlds/projections/cluster.ts';
+import { machineName } from '../../../src/kit/text/names.ts';
 import { LiveRun } from '../../../src/labs/live/run/live-run.ts';
 import { SANDBOX } from '../../../src/labs/live/run/sandbox.ts';
 import { kill, repairs, slowDisk } from '../../../src/labs/live/view/faults.ts';
 import { narrate } from '../../../src/labs/live/view/narration.ts';
+import type { DatabaseAction } from '../../../src/systems/database/actions.ts';
+import { throughputOf } from '../../../src/systems/database/draw/chart.ts';
+import { leadersOf } from '../../../src/systems/raft/projection/state.ts';
 
 const FRAME_MS = 250;
 

@@ -1,7 +1,7 @@
 // Works through an incident of the live cluster. Unit tests cover every incident's remedies.
 
 import { expect, type Locator, test } from '@playwright/test';
-import { PROGRESS_KEY } from '../../../src/kit/exercise/progress-key.ts';
+import { PROGRESS_KEY } from '../../../src/kit/page/progress-key.ts';
 import type { LivePlayer } from '../../../src/kit/play/live-player.svelte.ts';
 import type { DatabaseSource } from '../../../src/labs/live/run/database-source.svelte.ts';
 import { press } from '../../support/browser/figure.ts';

@@ -3,8 +3,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { isExerciseId } from '../../../src/kit/exercise/progress.ts';
-import type { DatabaseAction } from '../../../src/kit/worlds/database/actions.ts';
-import { DatabaseWorld } from '../../../src/kit/worlds/database/world.ts';
 import { MIDDLE, type Remedy } from '../../../src/labs/live/incidents/cluster.ts';
 import { driverOf, type Report } from '../../../src/labs/live/incidents/incident-driver.ts';
 import { INCIDENTS, type Incident } from '../../../src/labs/live/incidents/incidents.ts';
@@ -12,6 +10,8 @@ import { type Verdict, verdictOf } from '../../../src/labs/live/incidents/verdic
 import { type LiveMoment, liveLink, openLiveLink } from '../../../src/labs/live/run/live-link.ts';
 import { LiveRun, type TimedAction } from '../../../src/labs/live/run/live-run.ts';
 import { kill, slowDisk } from '../../../src/labs/live/view/faults.ts';
+import type { DatabaseAction } from '../../../src/systems/database/actions.ts';
+import { DatabaseWorld } from '../../../src/systems/database/world.ts';
 
 const SECOND = 1_000_000;
 /** Stands for the button that kills the leader. */

@@ -8,8 +8,7 @@ import { drawDatabase } from '../../../engine/sim/database/database-plan.ts';
 import { swarmRun } from '../../../engine/sim/swarms.ts';
 import { Recorder } from '../../../engine/trace/recorder.ts';
 import { linkOf } from '../../../scripts/sim/story.ts';
-import { figureOfLink } from '../../../src/kit/page/link-figure.ts';
-import type { DatabaseWorldEvent } from '../../../src/kit/worlds/database/world.ts';
+import { figureOfLink } from '../../../src/kit/play/link-figure.ts';
 import {
   liveLink,
   openLiveLink,
@@ -21,6 +20,7 @@ import { LiveRun } from '../../../src/labs/live/run/live-run.ts';
 import { replaySetup } from '../../../src/labs/live/run/replays.ts';
 import { kill } from '../../../src/labs/live/view/faults.ts';
 import { narrate } from '../../../src/labs/live/view/narration.ts';
+import type { DatabaseWorldEvent } from '../../../src/systems/database/world.ts';
 
 function open(link: string, recorder?: Recorder<DatabaseWorldEvent>): LiveRun {
   const { hash } = new URL(link, 'https://example.org/');

@@ -2,12 +2,7 @@
 
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { LINK_TICKS_MAX, shareLink } from '../../../engine/console/share-link.ts';
-import { balanceAt } from '../../../src/kit/draw/cluster/balances.ts';
-import { cargoOf } from '../../../src/kit/draw/cluster/cargo.ts';
-import { throughputOf } from '../../../src/kit/draw/cluster/chart.ts';
 import { LivePlayer } from '../../../src/kit/play/live-player.svelte.ts';
-import type { DatabaseAction } from '../../../src/kit/worlds/database/actions.ts';
-import { moneyIn } from '../../../src/kit/worlds/database/state.ts';
 import { DatabaseSource } from '../../../src/labs/live/run/database-source.svelte.ts';
 import { liveLink, openLiveLink, versionOf } from '../../../src/labs/live/run/live-link.ts';
 import { ENTRIES_KEPT, LiveRun, SAMPLES_MAX } from '../../../src/labs/live/run/live-run.ts';
@@ -15,6 +10,11 @@ import { ReactiveRun } from '../../../src/labs/live/run/reactive-run.svelte.ts';
 import { HOME_SANDBOX, SANDBOX } from '../../../src/labs/live/run/sandbox.ts';
 import { kill, repairs, slowDisk } from '../../../src/labs/live/view/faults.ts';
 import { narrate } from '../../../src/labs/live/view/narration.ts';
+import type { DatabaseAction } from '../../../src/systems/database/actions.ts';
+import { balanceAt } from '../../../src/systems/database/draw/balances.ts';
+import { cargoOf } from '../../../src/systems/database/draw/cargo.ts';
+import { throughputOf } from '../../../src/systems/database/draw/chart.ts';
+import { moneyIn } from '../../../src/systems/database/state.ts';
 
 const MS = 1_000;
 

@@ -3,8 +3,6 @@
 import { expect, test } from 'vitest';
 import { TICKS_PER_MS } from '../../../engine/index.ts';
 import { Recorder } from '../../../engine/trace/recorder.ts';
-import type { DatabaseAction } from '../../../src/kit/worlds/database/actions.ts';
-import type { TransactionName, TransactionView } from '../../../src/kit/worlds/database/state.ts';
 import { LiveRun } from '../../../src/labs/live/run/live-run.ts';
 import { SANDBOX } from '../../../src/labs/live/run/sandbox.ts';
 import { filePartOf, valuePlace } from '../../../src/labs/live/zoom/file-part.ts';
@@ -13,6 +11,8 @@ import { holdersOf, journeyOf, transferOf } from '../../../src/labs/live/zoom/jo
 import { raftLogOf } from '../../../src/labs/live/zoom/raft-log.ts';
 import { storeOf } from '../../../src/labs/live/zoom/store.ts';
 import { newestStored, type Trail, trailOf } from '../../../src/labs/live/zoom/trail.ts';
+import type { DatabaseAction } from '../../../src/systems/database/actions.ts';
+import type { TransactionName, TransactionView } from '../../../src/systems/database/state.ts';
 
 const ms = (count: number) => count * TICKS_PER_MS;
 const S1 = 11;

@@ -5,7 +5,6 @@ import { utf8 } from '../../../engine/index.ts';
 import { Fold } from '../../../engine/trace/fold.ts';
 import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
-import { firstMisestimate } from '../../../src/kit/worlds/sql/misestimate.ts';
 import { type LabAction, type OpenAction, runAction } from '../../../src/labs/sql/actions.ts';
 import { excerptOf, statusOf, suggestionsOf, verdictOf } from '../../../src/labs/sql/advice.ts';
 import { type FileContents, readFiles } from '../../../src/labs/sql/files.ts';
@@ -14,6 +13,7 @@ import { openDatabaseFile } from '../../../src/labs/sql/run/database-file.ts';
 import { Simulator } from '../../../src/labs/sql/run/simulator.ts';
 import { Recording, sqlLab } from '../../../src/labs/sql/scenario.ts';
 import type { LabState } from '../../../src/labs/sql/state.ts';
+import { firstMisestimate } from '../../../src/systems/sql/misestimate.ts';
 
 const scriptWith = (rows: number) => `
   CREATE TABLE orders (id INTEGER PRIMARY KEY AUTOINCREMENT, buyer INT, total NUMERIC, extra);

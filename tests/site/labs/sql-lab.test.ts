@@ -2,10 +2,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { Fold } from '../../../engine/trace/fold.ts';
-import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { Narration } from '../../../src/kit/play/narration.ts';
+import { captionText } from '../../../src/kit/text/caption.ts';
 import {
   LAB_ACTIONS,
   type LabAction,

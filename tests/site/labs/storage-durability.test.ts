@@ -4,13 +4,13 @@
 
 import { describe, expect, test } from 'vitest';
 import { flushCrash } from '../../../src/chapters/durability/recovery/flush-scenario.ts';
-import { cachedIn, entriesOf, tablesOnDisk } from '../../../src/kit/draw/lsm/media.ts';
 import { Store, text } from '../../../src/kit/engine.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
-import { type LsmScenario, storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
-import { type Entry, type LsmState, liveTables } from '../../../src/kit/worlds/lsm/state.ts';
-import { type LsmAction, LsmWorld } from '../../../src/kit/worlds/lsm/world.ts';
-import { restartDisk, type Survival } from '../../../src/kit/worlds/store/world.ts';
+import { cachedIn, entriesOf, tablesOnDisk } from '../../../src/systems/store/draw/map/media.ts';
+import { type LsmScenario, storageLab } from '../../../src/systems/store/lsm/scenario.ts';
+import { type Entry, type LsmState, liveTables } from '../../../src/systems/store/lsm/state.ts';
+import { type LsmAction, LsmWorld } from '../../../src/systems/store/lsm/world.ts';
+import { restartDisk, type Survival } from '../../../src/systems/store/world.ts';
 
 const PUT = { do: 'put', key: 'crab', value: 'red' } as const;
 const DELETE = { do: 'delete', key: 'owl' } as const;

@@ -1,7 +1,7 @@
 // Tests the storage lab in a browser: a key's whole life, the layout, reloads, links and the console.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
+import { storageLab } from '../../../src/systems/store/lsm/scenario.ts';
 import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import {
   captionOf,

@@ -3,8 +3,6 @@
 
 import { describe, expect, test, vi } from 'vitest';
 import { nodesOf, stepsOf } from '../../../engine/lsm/memtable/picture.ts';
-import { labeled, rangesOf, searchLevels, tableWidths } from '../../../src/kit/draw/lsm/layout.ts';
-import { entrySpans } from '../../../src/kit/draw/lsm/selection.ts';
 import {
   describeFile,
   manifestName,
@@ -16,13 +14,23 @@ import {
 } from '../../../src/kit/engine.ts';
 import { savedRun, saveRun } from '../../../src/kit/page/saved-run.ts';
 import { rootBranch } from '../../../src/kit/play/branches.ts';
-import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkSteps, missingPhrases } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { Player } from '../../../src/kit/play/player.svelte.ts';
-import { filesAt } from '../../../src/kit/worlds/lsm/files.ts';
-import { findKey } from '../../../src/kit/worlds/lsm/find-key.ts';
-import { storageLab, TEXT_LENGTH_MAX } from '../../../src/kit/worlds/lsm/scenario.ts';
+import { captionText } from '../../../src/kit/text/caption.ts';
+import { suggest } from '../../../src/labs/storage/suggestion.ts';
+import { bytesOf } from '../../../src/systems/disk/projection.ts';
+import {
+  labeled,
+  rangesOf,
+  searchLevels,
+  tableWidths,
+} from '../../../src/systems/store/draw/map/layout.ts';
+import { entrySpans } from '../../../src/systems/store/draw/map/selection.ts';
+import { expectedAfter } from '../../../src/systems/store/expected.ts';
+import { filesAt } from '../../../src/systems/store/lsm/files.ts';
+import { findKey } from '../../../src/systems/store/lsm/find-key.ts';
+import { storageLab, TEXT_LENGTH_MAX } from '../../../src/systems/store/lsm/scenario.ts';
 import {
   compareKeys,
   copiesOf,
@@ -30,12 +38,9 @@ import {
   overlapping,
   partOf,
   readPlaces,
-} from '../../../src/kit/worlds/lsm/state.ts';
-import { type LsmAction, LsmWorld } from '../../../src/kit/worlds/lsm/world.ts';
-import { bytesOf } from '../../../src/kit/worlds/projections/files.ts';
-import { expectedAfter } from '../../../src/kit/worlds/store/expected.ts';
-import { readRows } from '../../../src/kit/worlds/store/tables.ts';
-import { suggest } from '../../../src/labs/storage/suggestion.ts';
+} from '../../../src/systems/store/lsm/state.ts';
+import { type LsmAction, LsmWorld } from '../../../src/systems/store/lsm/world.ts';
+import { readRows } from '../../../src/systems/store/tables.ts';
 import { sentencesAfter } from '../chapters/sentences.ts';
 import { useFrames, watch } from '../kit/play/played.ts';
 

@@ -2,10 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { ISOLATIONS } from '../../../src/kit/engine.ts';
-import { captionText } from '../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../src/kit/play/check-scenario.ts';
 import { Narration } from '../../../src/kit/play/narration.ts';
-import { shortKey } from '../../../src/kit/worlds/lsm/words.ts';
+import { captionText } from '../../../src/kit/text/caption.ts';
 import { layoutOf } from '../../../src/labs/transactions/layout.ts';
 import { PRESETS } from '../../../src/labs/transactions/presets.ts';
 import { atLevel, startOf, transactionLab } from '../../../src/labs/transactions/scenario.ts';
@@ -15,6 +14,7 @@ import { dataOf } from '../../../src/labs/transactions/state.ts';
 import { suggest } from '../../../src/labs/transactions/suggestion.ts';
 import { decode, encode } from '../../../src/labs/transactions/values.ts';
 import { type LabAction, START } from '../../../src/labs/transactions/world.ts';
+import { shortKey } from '../../../src/systems/store/lsm/words.ts';
 import { actionsOf, played } from './transaction-runs.ts';
 
 const BROKEN_AT: Record<string, string[]> = {

@@ -1,12 +1,17 @@
 // Tests what the Raft lab's drawing shows of partitions, requests and applied keys.
 
 import { expect, test } from 'vitest';
-import { appliedKeysOn, noteOf } from '../../../src/kit/draw/logs/layout.ts';
-import { HEAD_ROWS, isUnanswered, parcelsOf, spotOf } from '../../../src/kit/draw/logs/traffic.ts';
 import { resultOfRun } from '../../../src/kit/exercise/history.ts';
-import type { ClusterAction } from '../../../src/kit/worlds/raft/actions.ts';
-import { crash, request, restart, WAIT } from '../../../src/kit/worlds/raft/moves.ts';
 import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
+import type { ClusterAction } from '../../../src/systems/raft/actions.ts';
+import { appliedKeysOn, noteOf } from '../../../src/systems/raft/draw/logs/layout.ts';
+import {
+  HEAD_ROWS,
+  isUnanswered,
+  parcelsOf,
+  spotOf,
+} from '../../../src/systems/raft/draw/logs/traffic.ts';
+import { crash, request, restart, WAIT } from '../../../src/systems/raft/moves.ts';
 
 const five = clusterOfSize(5);
 const resultAfter = (...actions: ClusterAction[]) =>

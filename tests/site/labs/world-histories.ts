@@ -2,10 +2,10 @@
 
 import { Random } from '../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../src/kit/exercise/history.ts';
-import type { ClusterAction } from '../../../src/kit/worlds/raft/actions.ts';
-import { crash, moveServer, requestIn, restart, WAIT } from '../../../src/kit/worlds/raft/moves.ts';
-import type { ClusterScenario } from '../../../src/kit/worlds/raft/scenario.ts';
 import { suggest } from '../../../src/labs/world/suggestion.ts';
+import type { ClusterAction } from '../../../src/systems/raft/actions.ts';
+import { crash, moveServer, requestIn, restart, WAIT } from '../../../src/systems/raft/moves.ts';
+import type { ClusterScenario } from '../../../src/systems/raft/scenario.ts';
 
 const PRESSES_MAX = 30;
 const TEXTS = ['a', 'Zoë', '', '"q" = 1', '東京', 'a long text of 32 characters....'];

@@ -1,14 +1,18 @@
 // Tests what the Raft lab's controls do, and that its drawing and captions agree with the servers.
 
 import { describe, expect, test } from 'vitest';
-import { appliedOn, noteOf, recentlyDiscarded } from '../../../src/kit/draw/logs/layout.ts';
-import { parcelsOf } from '../../../src/kit/draw/logs/traffic.ts';
 import { type ReplicaView, text, utf8 } from '../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../src/kit/exercise/history.ts';
 import { checkRun } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
-import { leadersOf } from '../../../src/kit/worlds/projections/cluster.ts';
-import type { ClusterAction } from '../../../src/kit/worlds/raft/actions.ts';
+import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
+import type { ClusterAction } from '../../../src/systems/raft/actions.ts';
+import {
+  appliedOn,
+  noteOf,
+  recentlyDiscarded,
+} from '../../../src/systems/raft/draw/logs/layout.ts';
+import { parcelsOf } from '../../../src/systems/raft/draw/logs/traffic.ts';
 import {
   crash,
   ELECT_A,
@@ -16,8 +20,8 @@ import {
   requestIn,
   restart,
   WAIT,
-} from '../../../src/kit/worlds/raft/moves.ts';
-import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
+} from '../../../src/systems/raft/moves.ts';
+import { leadersOf } from '../../../src/systems/raft/projection/state.ts';
 import { oneIn, sampleSize } from '../../support/tiers.ts';
 import { sentencesOf } from '../chapters/distribution/cluster-sentences.ts';
 import { lessonOf, randomActions } from './world-histories.ts';

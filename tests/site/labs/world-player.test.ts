@@ -1,15 +1,15 @@
 // Tests the Raft lab's clock, by playing it frame by frame.
 
 import { beforeEach, expect, test, vi } from 'vitest';
-import { captionText } from '../../../src/kit/play/caption.ts';
 import { EVENTS_MAX, run } from '../../../src/kit/play/history.ts';
 import { decodeLink } from '../../../src/kit/play/link.ts';
-import { leadersOf } from '../../../src/kit/worlds/projections/cluster.ts';
-import type { ClusterAction } from '../../../src/kit/worlds/raft/actions.ts';
-import { crash, request, requestIn, restart, WAIT } from '../../../src/kit/worlds/raft/moves.ts';
+import { captionText } from '../../../src/kit/text/caption.ts';
 import { fieldsOf } from '../../../src/labs/world/messages.ts';
 import { RaftPlayer } from '../../../src/labs/world/player.svelte.ts';
 import { clusterOfSize, SLOWDOWN } from '../../../src/labs/world/scenario.ts';
+import type { ClusterAction } from '../../../src/systems/raft/actions.ts';
+import { crash, request, requestIn, restart, WAIT } from '../../../src/systems/raft/moves.ts';
+import { leadersOf } from '../../../src/systems/raft/projection/state.ts';
 
 const FRAME_MS = 100;
 const five = clusterOfSize(5);

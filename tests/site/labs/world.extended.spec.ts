@@ -5,10 +5,10 @@ import { type Browser, expect, type Locator, type Page, test } from '@playwright
 import { ClusterConsole } from '../../../engine/console/cluster-console.ts';
 import { EVENTS_MAX, run, scriptOf } from '../../../src/kit/play/history.ts';
 import { encodeLink } from '../../../src/kit/play/link.ts';
-import type { ClusterAction } from '../../../src/kit/worlds/raft/actions.ts';
-import { crash, request } from '../../../src/kit/worlds/raft/moves.ts';
 import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
 import { swarmOf } from '../../../src/labs/world/swarm.ts';
+import type { ClusterAction } from '../../../src/systems/raft/actions.ts';
+import { crash, request } from '../../../src/systems/raft/moves.ts';
 import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import {
   captionOf,

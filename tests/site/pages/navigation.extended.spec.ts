@@ -1,7 +1,7 @@
 // The sidebar, the learning paths, search, and links to headings that have been renamed.
 
 import { expect, test } from '@playwright/test';
-import { PROGRESS_KEY } from '../../../src/kit/exercise/progress-key.ts';
+import { PROGRESS_KEY } from '../../../src/kit/page/progress-key.ts';
 import { addressOn, PATHS } from '../../../src/site/learning-paths.ts';
 
 test('the sidebar expands only the section of the current page', { tag: '@phone' }, async ({

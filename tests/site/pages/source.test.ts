@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { sourceSlug } from '../../../src/kit/code/source-url.ts';
+import { sourceSlug } from '../../../src/kit/page/source-url.ts';
 import { core, coreParts, functionPaths, lineCountOf } from '../../../src/site/source/core.ts';
 import { highlightLines } from '../../../src/site/source/highlight.mjs';
 import { linksOf } from '../../../src/site/source/links.ts';

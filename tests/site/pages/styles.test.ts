@@ -21,6 +21,6 @@ test('text-decoration has one value: Safari before 26.2 drops a declaration with
 
 test('a selection never has the accent color, which marks the suggested press', () => {
   const pattern = /(aria-pressed|selected|:checked)[^{};\n]*\{[^{}]*var\(--accent/;
-  const paths = globSync('src/{kit,chapters,labs,workshop}/**/*.{css,svelte}');
+  const paths = globSync('src/{kit,systems,tools,chapters,labs,workshop}/**/*.{css,svelte}');
   expect(paths.filter((path) => pattern.test(readFileSync(path, 'utf8')))).toEqual([]);
 });

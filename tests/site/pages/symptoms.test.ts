@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { captionText } from '../../../src/kit/play/caption.ts';
 import { Player } from '../../../src/kit/play/player.svelte.ts';
+import { captionText } from '../../../src/kit/text/caption.ts';
 import { figureOf, momentOf } from '../../../src/site/moment-of.ts';
 import { moments } from '../../../src/site/symptoms.ts';
 import { sourceOf } from '../../../src/site/title-of.ts';

@@ -5,12 +5,12 @@ import { Fold } from '../../../src/kit/engine.ts';
 import { missingPhrases } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { Narration } from '../../../src/kit/play/narration.ts';
-import type { ClusterState } from '../../../src/kit/worlds/projections/cluster.ts';
 import { outliveLeader, replicateWrite } from '../../../src/site/tour/cluster-scenes.ts';
 import { DEFAULT_WRITE, type Scene } from '../../../src/site/tour/scene.ts';
+import type { ClusterState } from '../../../src/systems/raft/projection/state.ts';
 
 // Node cannot load a component.
-vi.mock('../../../src/kit/draw/logs/LogMap.svelte', () => ({ default: {} }));
+vi.mock('../../../src/systems/raft/draw/logs/LogMap.svelte', () => ({ default: {} }));
 
 /** Makes every press, and returns a function that finds the state at which a phrase appears. */
 function play({ player: { scenario }, presses }: Scene): (phrase: string) => ClusterState {

@@ -14,7 +14,7 @@ import {
 import { useFrames, watch } from '../kit/play/played.ts';
 
 // Node cannot load a component.
-vi.mock('../../../src/kit/draw/lsm/StoreMap.svelte', () => ({ default: {} }));
+vi.mock('../../../src/systems/store/draw/map/StoreMap.svelte', () => ({ default: {} }));
 vi.mock('../../../src/site/tour/EditedStore.svelte', () => ({ default: {} }));
 
 useFrames();

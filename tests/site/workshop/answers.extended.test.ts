@@ -2,9 +2,9 @@
 // mistakes with their expected feedback. To add an answer, add it to its step's table in answers/.
 
 import { describe, expect, test } from 'vitest';
-import type { CaseResult } from '../../../src/kit/runner/harness.ts';
-import { judgeCode } from '../../../src/kit/runner/judge-code.ts';
-import { programOf } from '../../../src/kit/runner/program-in-node.ts';
+import type { CaseResult } from '../../../src/tools/runner/harness.ts';
+import { judgeCode } from '../../../src/tools/runner/judge-code.ts';
+import { programOf } from '../../../src/tools/runner/program-in-node.ts';
 import { harnessOf } from '../../../src/workshop/checks/harness.ts';
 import { reportOf } from '../chapters/answers/table.ts';
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { sizeBugsOf } from '../../../mutants/storage-workshop/size-bugs.ts';
-import type { CaseResult } from '../../../src/kit/runner/harness.ts';
+import type { CaseResult } from '../../../src/tools/runner/harness.ts';
 import { harnessOf, STEPS } from '../../../src/workshop/checks/harness.ts';
 import { reportOf } from '../chapters/answers/table.ts';
 import { changed, solutionOf } from './answers/solution.ts';

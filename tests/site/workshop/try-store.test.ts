@@ -1,7 +1,7 @@
 // Tests the session behind the "Try your store" panel: statements, errors, restarts and files.
 
 import { expect, test } from 'vitest';
-import { programOf } from '../../../src/kit/runner/program-in-node.ts';
+import { programOf } from '../../../src/tools/runner/program-in-node.ts';
 import { solutionOf } from '../../../src/workshop/solutions.ts';
 import { piecesOf, statusOf } from '../../../src/workshop/try/file-text.ts';
 import type { Action, Line } from '../../../src/workshop/try/protocol.ts';

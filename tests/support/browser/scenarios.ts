@@ -5,9 +5,9 @@ import { globSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { scenariosIn } from '../../../src/kit/play/scenario.ts';
-import { storageLab } from '../../../src/kit/worlds/lsm/scenario.ts';
 import { transactionLab } from '../../../src/labs/transactions/scenario.ts';
 import type { PageScenario } from '../../../src/site/scenarios.ts';
+import { storageLab } from '../../../src/systems/store/lsm/scenario.ts';
 
 const CHAPTERS = join(import.meta.dirname, '../../../src/chapters');
 

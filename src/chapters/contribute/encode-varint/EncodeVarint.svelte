@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: write a varint encoder, whose output is checked with the engine's decoder.
 import type { Snippet } from 'svelte';
-import CodeExercise from '../../../kit/runner/CodeExercise.svelte';
+import CodeExercise from '../../../tools/runner/CodeExercise.svelte';
 import { SOLUTION, START } from './answers.ts';
 
 let { children }: { children?: Snippet | undefined } = $props();

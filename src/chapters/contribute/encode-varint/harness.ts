@@ -2,8 +2,8 @@
 // engine's `readVarint`.
 
 import { Random, readVarint, varintSize } from '../../../kit/engine.ts';
-import type { Answer, Case, Harness } from '../../../kit/runner/harness.ts';
-import { listOf, shown } from '../../../kit/runner/shown.ts';
+import type { Answer, Case, Harness } from '../../../tools/runner/harness.ts';
+import { listOf, shown } from '../../../tools/runner/shown.ts';
 
 /** Encodes and decodes `value`. Returns a description of the failure, if there is one. */
 function wrong(value: number, answer: Answer): string | undefined {

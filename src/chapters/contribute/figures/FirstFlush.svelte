@@ -3,7 +3,7 @@
 import Cells from '../../../kit/draw/Cells.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { travel } from '../../../kit/draw/travel.svelte.ts';
-import type { Concept } from '../../../kit/play/caption.ts';
+import type { Concept } from '../../../kit/text/caption.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { firstFlush } from './scenario.ts';
 

@@ -1,10 +1,10 @@
 <script lang="ts">
 // Exercise: lose synced bytes. The reader discovers that a file's name must be synced too.
 import type { Snippet } from 'svelte';
-import Disk from '../../../kit/draw/Disk.svelte';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import { losesSynced, SOLUTION } from '../../../kit/worlds/disk/check.ts';
-import { disk } from '../../../kit/worlds/disk/scenario.ts';
+import { losesSynced, SOLUTION } from '../../../systems/disk/check.ts';
+import Disk from '../../../systems/disk/draw/Disk.svelte';
+import { disk } from '../../../systems/disk/scenario.ts';
 
 let { children }: { children?: Snippet | undefined } = $props();
 </script>

@@ -1,13 +1,13 @@
 <script lang="ts">
 // The live cluster's map, reduced to one client, two large balances and their total.
 import type { ComponentProps } from 'svelte';
-import Client from '../../../kit/draw/cluster/Client.svelte';
-import ClusterMap from '../../../kit/draw/cluster/ClusterMap.svelte';
-import { machineName } from '../../../kit/draw/cluster/names.ts';
 import Laptop from '../../../kit/draw/Laptop.svelte';
-import { isDown } from '../../../kit/worlds/database/outage.ts';
-import { moneyIn } from '../../../kit/worlds/database/state.ts';
-import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
+import { machineName } from '../../../kit/text/names.ts';
+import Client from '../../../systems/database/draw/Client.svelte';
+import ClusterMap from '../../../systems/database/draw/ClusterMap.svelte';
+import { isDown } from '../../../systems/database/outage.ts';
+import { moneyIn } from '../../../systems/database/state.ts';
+import { nodeOf } from '../../../systems/raft/projection/state.ts';
 import {
   ACCOUNTS,
   AMOUNT,

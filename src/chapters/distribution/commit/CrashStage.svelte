@@ -2,7 +2,7 @@
 // The stage of the opening commit figure, in which coins carry the transfer from server to server.
 // Pressing a server crashes or restarts it.
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { isDown } from '../../../kit/worlds/database/outage.ts';
+import { isDown } from '../../../systems/database/outage.ts';
 import Bank from './Bank.svelte';
 import { cargoText, drawnState, HOP_TICKS } from './crash-projection.ts';
 import type { crashTransfer } from './crash-scenario.ts';

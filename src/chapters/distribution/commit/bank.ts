@@ -4,12 +4,12 @@
 // payer, transfers $30 from Ann to Bob. Another, the auditor, then adds up the balances.
 
 import { databaseNodes, FIRST_CLIENT } from '../../../kit/engine.ts';
-import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
-import { rangeAt } from '../../../kit/worlds/database/key-range.ts';
-import { hasMajority, isServed } from '../../../kit/worlds/database/outage.ts';
-import { type DatabaseState, databaseProjection } from '../../../kit/worlds/database/state.ts';
-import type { Transfer } from '../../../kit/worlds/database/transfers.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import type { DatabaseAction } from '../../../systems/database/actions.ts';
+import { rangeAt } from '../../../systems/database/key-range.ts';
+import { hasMajority, isServed } from '../../../systems/database/outage.ts';
+import { type DatabaseState, databaseProjection } from '../../../systems/database/state.ts';
+import type { Transfer } from '../../../systems/database/transfers.ts';
 
 export const ANN = 'account/0000';
 const BOB = 'account/0001';

@@ -1,8 +1,8 @@
 // The code behind the steps of a transfer.
 
-import { type Breakpoints, labeled, plain, server } from '../../../kit/code/breakpoint.ts';
-import database, { FIND_ABORT, SUM } from '../../../kit/events/breakpoints/database.ts';
-import raft, { ELECTED } from '../../../kit/events/breakpoints/raft.ts';
+import { type Breakpoints, labeled, plain, server } from '../../../kit/play/breakpoint.ts';
+import database, { FIND_ABORT, SUM } from '../../../systems/database/common-breakpoints.ts';
+import raft, { ELECTED } from '../../../systems/raft/common-breakpoints.ts';
 
 const OWNER = "String.fromCharCode(...key) === 'account/0000' ? 'Ann' : 'Bob'";
 

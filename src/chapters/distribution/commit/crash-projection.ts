@@ -1,8 +1,8 @@
 // The state of the opening commit figure, and its adaptation to the cluster map.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
-import type { MessageView } from '../../../kit/worlds/projections/cluster-network.ts';
+import type { DatabaseState } from '../../../systems/database/state.ts';
+import type { MessageView } from '../../../systems/raft/projection/network.ts';
 import { ACCOUNTS, bankProjection, PAYER, replicasOf, WRITES_TEXT } from './bank.ts';
 import type { Coin, TransferStep } from './recorder.ts';
 

@@ -3,7 +3,7 @@
 import { DATABASE_BEHAVIOR_VERSION } from '../../../kit/engine.ts';
 import { integer, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
 import { AMOUNT, SEED, SERVERS } from './bank.ts';
 import { type CrashState, INITIAL, project } from './crash-projection.ts';
 import { narrate, TRANSFER_EVENTS } from './crash-story.ts';

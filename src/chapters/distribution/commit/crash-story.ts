@@ -2,16 +2,16 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
 import {
   keySteps,
   type Passage,
   type StepDraft,
   type StepDrafts,
 } from '../../../kit/play/steps.ts';
-import { crashCaption, isDown } from '../../../kit/worlds/database/outage.ts';
-import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
-import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
+import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
+import { sentence } from '../../../kit/text/sentence.ts';
+import { crashCaption, isDown } from '../../../systems/database/outage.ts';
+import type { DatabaseState } from '../../../systems/database/state.ts';
 import { auditedTotal, commitVersion, outageCause, PAYER } from './bank.ts';
 import type { CrashState } from './crash-projection.ts';
 import { hasEntry, type StepName, type TransferStep } from './recorder.ts';

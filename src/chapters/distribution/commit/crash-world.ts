@@ -2,8 +2,8 @@
 // Every action runs until a second client has added up the balances, or until the cluster is blocked.
 
 import type { Context } from '../../../kit/play/scenario.ts';
-import { DatabaseWorld } from '../../../kit/worlds/database/world.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import { DatabaseWorld } from '../../../systems/database/world.ts';
 import { AUDIT, CLUSTER, PAYER, SETUP, TRANSFER } from './bank.ts';
 import { StepRecorder, type TransferStep } from './recorder.ts';
 

@@ -6,9 +6,9 @@
 // is the cluster's real state, although heartbeats and disk writes get no step of their own.
 
 import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
-import { isDown } from '../../../kit/worlds/database/outage.ts';
-import { coordinatorsIn, type DatabaseState } from '../../../kit/worlds/database/state.ts';
-import type { DatabaseWorldEvent } from '../../../kit/worlds/database/world.ts';
+import { isDown } from '../../../systems/database/outage.ts';
+import { coordinatorsIn, type DatabaseState } from '../../../systems/database/state.ts';
+import type { DatabaseWorldEvent } from '../../../systems/database/world.ts';
 import {
   ACCOUNTS,
   AMOUNT,

@@ -4,14 +4,14 @@ import type { Check } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import type { StepDrafts } from '../../../kit/play/steps.ts';
-import { type DatabaseAction, databaseLabel } from '../../../kit/worlds/database/actions.ts';
-import { isDown } from '../../../kit/worlds/database/outage.ts';
-import { databaseScenario } from '../../../kit/worlds/database/scenario.ts';
-import type { DatabaseState, TransactionView } from '../../../kit/worlds/database/state.ts';
-import { type DatabasePassage, narrateDatabase } from '../../../kit/worlds/database/story.ts';
-import type { DatabaseWorldEvent } from '../../../kit/worlds/database/world.ts';
-import { lettersText } from '../../../kit/worlds/nodes.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { lettersText } from '../../../kit/text/nodes.ts';
+import { ms } from '../../../kit/text/time.ts';
+import { type DatabaseAction, databaseLabel } from '../../../systems/database/actions.ts';
+import { isDown } from '../../../systems/database/outage.ts';
+import { databaseScenario } from '../../../systems/database/scenario.ts';
+import type { DatabaseState, TransactionView } from '../../../systems/database/state.ts';
+import { type DatabasePassage, narrateDatabase } from '../../../systems/database/story.ts';
+import type { DatabaseWorldEvent } from '../../../systems/database/world.ts';
 import {
   AMOUNT,
   ANN,

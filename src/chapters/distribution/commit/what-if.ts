@@ -3,7 +3,7 @@
 
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
+import type { DatabaseAction } from '../../../systems/database/actions.ts';
 import {
   ACCOUNTS,
   AUDIT,

@@ -7,9 +7,9 @@ await prepare(preVote);
 </script>
 
 <script lang="ts">
-import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
-import PairFigure from '../../../kit/draw/raft/PairFigure.svelte';
-import { labeledView } from '../../../kit/draw/raft/view.ts';
+import RaftCluster from '../../../systems/raft/draw/RaftCluster.svelte';
+import PairFigure from '../../../systems/raft/draw/PairFigure.svelte';
+import { labeledView } from '../../../systems/raft/draw/view.ts';
 </script>
 
 <PairFigure

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: cause three split votes in a row by changing only the timing.
 import type { Snippet } from 'svelte';
-import ClusterExercise from '../../../kit/draw/raft/ClusterExercise.svelte';
+import ClusterExercise from '../../../systems/raft/draw/RaftExercise.svelte';
 import { SOLUTION, splitsThrice } from './check.ts';
 import { threeSplits } from './scenario.ts';
 import VoteScene from './VoteScene.svelte';

@@ -2,18 +2,18 @@
 // Draws an election: five servers with their timers, the votes in flight, and the candidate's count.
 
 import type { Snippet } from 'svelte';
-import type { Selection } from '../../../kit/draw/cluster-selection.ts';
-import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
-import Tally from '../../../kit/draw/raft/Tally.svelte';
-import { type Labeler, labeledView } from '../../../kit/draw/raft/view.ts';
-import TermTape from '../../../kit/draw/TermTape.svelte';
 import { majority } from '../../../kit/engine.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
-import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import { voteLabel } from '../../../kit/worlds/raft/scene.ts';
-import { candidatesOf } from '../../../kit/worlds/raft/situation.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import { ms } from '../../../kit/text/time.ts';
+import RaftCluster from '../../../systems/raft/draw/RaftCluster.svelte';
+import type { Selection } from '../../../systems/raft/draw/selection.ts';
+import Tally from '../../../systems/raft/draw/Tally.svelte';
+import TermTape from '../../../systems/raft/draw/TermTape.svelte';
+import { type Labeler, labeledView } from '../../../systems/raft/draw/view.ts';
+import type { NodeView } from '../../../systems/raft/projection/node.ts';
+import { type ClusterState, leadersOf } from '../../../systems/raft/projection/state.ts';
+import { voteLabel } from '../../../systems/raft/scene.ts';
+import { candidatesOf } from '../../../systems/raft/situation.ts';
 import { statusOf, votersOf } from './story.ts';
 
 interface Props {

@@ -2,11 +2,11 @@
 // The two sides of a partition, and the votes that the candidate on each has collected.
 
 import Server from '../../../kit/draw/Server.svelte';
-import ServerRow from '../../../kit/draw/ServerRow.svelte';
-import { listText } from '../../../kit/ui/format.ts';
-import { serverName } from '../../../kit/what-if/cluster.ts';
+import { listText } from '../../../kit/text/format.ts';
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
+import ServerRow from '../../../systems/raft/draw/ServerRow.svelte';
+import { serverName } from '../../../systems/raft/what-if.ts';
 import { RUNS, SIDES } from './what-if.ts';
 
 function describe({ needed, leaders }: (typeof RUNS)[number]): Position {

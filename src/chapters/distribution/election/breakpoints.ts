@@ -1,7 +1,7 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, duration, plain, server } from '../../../kit/code/breakpoint.ts';
-import raft from '../../../kit/events/breakpoints/raft.ts';
+import { type Breakpoints, duration, plain, server } from '../../../kit/play/breakpoint.ts';
+import raft from '../../../systems/raft/common-breakpoints.ts';
 
 const endOf = (log: string) => `'entry ' + ${log}.lastIndex + ' of term ' + ${log}.lastTerm`;
 

@@ -2,9 +2,9 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
-import { isSplit, type TermView } from '../../../kit/worlds/projections/cluster-terms.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import { isSplit, type TermView } from '../../../systems/raft/projection/terms.ts';
+import type { ClusterResult } from '../../../systems/raft/scenario.ts';
 import { latency, threeSplits } from './scenario.ts';
 
 const SPLITS_WANTED = 3;

@@ -5,19 +5,19 @@
 // 3. Step, cues, links, an edited engine and reduced motion never start the clock.
 
 import { shareLink, type WorldEvent } from '../../../kit/engine.ts';
-import { captionOf } from '../../../kit/play/caption.ts';
 import { fullCaption } from '../../../kit/play/full.ts';
 import { EVENTS_MAX } from '../../../kit/play/history.ts';
 import type { FinePosition } from '../../../kit/play/link.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import type { Step } from '../../../kit/play/steps.ts';
-import { grouped } from '../../../kit/ui/format.ts';
-import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import { Clock } from '../../../kit/worlds/raft/clock.svelte.ts';
-import { actionsUntil, idleTicksOf } from '../../../kit/worlds/raft/idle.ts';
-import type { ClusterWorld } from '../../../kit/worlds/raft/world.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { captionOf } from '../../../kit/text/caption.ts';
+import { grouped } from '../../../kit/text/format.ts';
+import { ms } from '../../../kit/text/time.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import { Clock } from '../../../systems/raft/clock.svelte.ts';
+import { actionsUntil, idleTicksOf } from '../../../systems/raft/idle.ts';
+import { type ClusterState, leadersOf } from '../../../systems/raft/projection/state.ts';
+import type { ClusterWorld } from '../../../systems/raft/world.ts';
 import { resultOf, ticksPerMsIn } from './story.ts';
 
 /** Leaves room for the events of any action, so that no run stops in the middle of one. */

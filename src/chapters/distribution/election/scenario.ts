@@ -1,14 +1,14 @@
 // Scenarios for the election figures. All run real Raft servers, with different options.
 
 import { unnamed } from '../../../kit/play/steps.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
-import { buttonOf, type ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import { narratePair } from '../../../kit/worlds/raft/narrate-pair.ts';
-import { type PairScenario, pairScenario } from '../../../kit/worlds/raft/pair.ts';
-import { withPhrases } from '../../../kit/worlds/raft/phrases.ts';
-import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import { ms } from '../../../kit/text/time.ts';
+import { buttonOf, type ClusterAction } from '../../../systems/raft/actions.ts';
+import { narratePair } from '../../../systems/raft/narrate-pair.ts';
+import { type PairScenario, pairScenario } from '../../../systems/raft/pair.ts';
+import { withPhrases } from '../../../systems/raft/phrases.ts';
+import { leadersOf } from '../../../systems/raft/projection/state.ts';
+import { type ClusterScenario, clusterScenario } from '../../../systems/raft/scenario.ts';
 import { narrate, stepsOf } from './story.ts';
 
 /** The leader of the first term with this seed. A test verifies it. */

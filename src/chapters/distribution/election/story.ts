@@ -2,17 +2,17 @@
 
 import type { ActionButton } from '../../../kit/play/scenario.ts';
 import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
-import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import { type ClusterAction, isAtOnce } from '../../../kit/worlds/raft/actions.ts';
-import { withEnding } from '../../../kit/worlds/raft/ending.ts';
-import { linkMove } from '../../../kit/worlds/raft/moves.ts';
-import { type ClusterPassage, eventSteps } from '../../../kit/worlds/raft/narrate.ts';
-import { restartButton } from '../../../kit/worlds/raft/scene.ts';
-import { candidatesOf, partsOf, reachOf, troubleOf } from '../../../kit/worlds/raft/situation.ts';
-import { ms, msText } from '../../../kit/worlds/time.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
+import { ms, msText } from '../../../kit/text/time.ts';
+import { type ClusterAction, isAtOnce } from '../../../systems/raft/actions.ts';
+import { withEnding } from '../../../systems/raft/ending.ts';
+import { linkMove } from '../../../systems/raft/moves.ts';
+import { type ClusterPassage, eventSteps } from '../../../systems/raft/narrate.ts';
+import type { NodeView } from '../../../systems/raft/projection/node.ts';
+import { type ClusterState, leadersOf, nodeOf } from '../../../systems/raft/projection/state.ts';
+import { restartButton } from '../../../systems/raft/scene.ts';
+import { candidatesOf, partsOf, reachOf, troubleOf } from '../../../systems/raft/situation.ts';
 
 /** Enough for a timeout and an election, even after one split vote. */
 const FOR_TICKS = ms(600);

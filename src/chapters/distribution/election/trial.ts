@@ -1,12 +1,12 @@
 // The trial of the election figure, in which the reader edits the decision to grant a vote.
 
 import { FIRST_CLIENT, type Random } from '../../../kit/engine.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import { type ClusterTrial, clusterFailure } from '../../../kit/worlds/raft/failure.ts';
-import { randomFault } from '../../../kit/worlds/raft/random-faults.ts';
-import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
-import { LEADERLESS_TICKS_MAX } from '../../../kit/worlds/raft/stall.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import { type ClusterTrial, clusterFailure } from '../../../systems/raft/failure.ts';
+import { randomFault } from '../../../systems/raft/random-faults.ts';
+import { clusterScenario } from '../../../systems/raft/scenario.ts';
+import { LEADERLESS_TICKS_MAX } from '../../../systems/raft/stall.ts';
 import { election, latency } from './scenario.ts';
 
 /** Writes make the logs differ. Without CheckQuorum, `decideVote` sees every request. */

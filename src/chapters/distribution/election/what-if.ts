@@ -1,8 +1,8 @@
 // Starts a partitioned cluster, in an engine whose `majority` is edited.
 
 import { recorded } from '../../../kit/recorded.ts';
-import { editedCluster, SERVERS } from '../../../kit/what-if/cluster.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import { editedCluster, SERVERS } from '../../../systems/raft/what-if.ts';
 
 export const SIDES = [SERVERS.slice(0, 2), SERVERS.slice(2)];
 

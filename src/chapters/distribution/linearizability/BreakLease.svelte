@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: get a stale read from a cluster that uses lease reads.
 import type { Snippet } from 'svelte';
-import ClusterExercise from '../../../kit/draw/raft/ClusterExercise.svelte';
+import ClusterExercise from '../../../systems/raft/draw/RaftExercise.svelte';
 import { breaksLease, SOLUTION } from './check.ts';
 import { breakLease } from './lease-scenario.ts';
 import ReadScene from './ReadScene.svelte';

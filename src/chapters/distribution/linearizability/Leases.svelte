@@ -7,8 +7,8 @@ await prepare(leases);
 </script>
 
 <script lang="ts">
-import PairFigure from '../../../kit/draw/raft/PairFigure.svelte';
-import { eventsOf } from '../../../kit/worlds/raft/pair.ts';
+import PairFigure from '../../../systems/raft/draw/PairFigure.svelte';
+import { eventsOf } from '../../../systems/raft/pair.ts';
 import ReadScene from './ReadScene.svelte';
 import VerdictStamp from './VerdictStamp.svelte';
 import { judge } from './verdict.ts';

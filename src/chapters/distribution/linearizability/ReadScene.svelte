@@ -1,10 +1,10 @@
 <script lang="ts">
 // Draws three servers, each with its value of x, and their clients.
-import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
-import { labeledView } from '../../../kit/draw/raft/view.ts';
-import type { RaftLayout } from '../../../kit/draw/raft-layout.ts';
-import { type ClusterState, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import { isStale } from '../../../kit/worlds/raft/narrate-pair.ts';
+import RaftCluster from '../../../systems/raft/draw/RaftCluster.svelte';
+import type { RaftLayout } from '../../../systems/raft/draw/raft-layout.ts';
+import { labeledView } from '../../../systems/raft/draw/view.ts';
+import { isStale } from '../../../systems/raft/narrate-pair.ts';
+import { type ClusterState, nodeOf } from '../../../systems/raft/projection/state.ts';
 
 interface Props {
   state: ClusterState;

@@ -3,7 +3,7 @@
 // color, so a read fits if it touches its own. The reader drags the instant of each put.
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { cssPercent } from '../../../kit/ui/format.ts';
+import { cssPercent } from '../../../kit/text/format.ts';
 import { callText, endOf, within } from './calls.ts';
 import type { editor } from './scenario.ts';
 import { copyOf, zonesOf } from './single-copy.ts';

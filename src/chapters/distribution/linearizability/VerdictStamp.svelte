@@ -1,8 +1,8 @@
 <script lang="ts">
 // A stamp that shows the checker's verdict on a history.
 
-import Stamp from '../../../kit/draw/Stamp.svelte';
 import type { Verdict } from '../../../kit/engine.ts';
+import Stamp from '../../../systems/raft/draw/Stamp.svelte';
 
 let { verdict }: { verdict: Verdict | undefined } = $props();
 

@@ -2,10 +2,10 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { ClusterState } from '../../../systems/raft/projection/state.ts';
+import type { ClusterResult } from '../../../systems/raft/scenario.ts';
 import { breakLease, SLOW_PPM } from './lease-scenario.ts';
 import { inMs, judge } from './verdict.ts';
 

@@ -8,14 +8,14 @@
 
 import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
-import { buttonOf, type ClusterAction, clusterLabel } from '../../../kit/worlds/raft/actions.ts';
-import { narratePair } from '../../../kit/worlds/raft/narrate-pair.ts';
-import { type PairScenario, pairScenario } from '../../../kit/worlds/raft/pair.ts';
-import { withPhrases } from '../../../kit/worlds/raft/phrases.ts';
-import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import { ms } from '../../../kit/text/time.ts';
+import { buttonOf, type ClusterAction, clusterLabel } from '../../../systems/raft/actions.ts';
+import { narratePair } from '../../../systems/raft/narrate-pair.ts';
+import { type PairScenario, pairScenario } from '../../../systems/raft/pair.ts';
+import { withPhrases } from '../../../systems/raft/phrases.ts';
+import { type ClusterState, leadersOf } from '../../../systems/raft/projection/state.ts';
+import { type ClusterScenario, clusterScenario } from '../../../systems/raft/scenario.ts';
 
 const K = 100;
 const M = 101;

@@ -1,14 +1,14 @@
 // The steps and sentences of the history editor, which tries every instant for the second put.
 
 import type { Descriptions } from '../../../kit/events/description.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import {
   type Passage,
   STEPS_MAX,
   type StepDraft,
   type StepDrafts,
 } from '../../../kit/play/steps.ts';
-import { listText } from '../../../kit/ui/format.ts';
+import { listText } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import { type Calls, callText } from './calls.ts';
 import { copyOf } from './single-copy.ts';
 import type { EditorAction, EditorEvent, EditorState } from './world.ts';

@@ -6,7 +6,7 @@ import {
   type Recorded,
   type WorldEvent,
 } from '../../../kit/engine.ts';
-import { letterOf, msText } from '../../../kit/worlds/nodes.ts';
+import { letterOf, msText } from '../../../kit/text/nodes.ts';
 
 /** Runs the checker on the client history in a cluster's events. */
 export function judge(entries: readonly Recorded<WorldEvent>[]) {

@@ -7,7 +7,7 @@ await prepare(membership);
 </script>
 
 <script lang="ts">
-import ServerMenu from '../../../kit/draw/raft/ServerMenu.svelte';
+import ServerMenu from '../../../systems/raft/draw/ServerMenu.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
 import QuorumScene from './QuorumScene.svelte';
 import { serverButtons } from './scenario.ts';

@@ -2,15 +2,15 @@
 // Draws a membership change: an outline around the old voters and another around the new voters,
 // with the progress toward a majority of each.
 import type { ComponentProps } from 'svelte';
-import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
-import Tally from '../../../kit/draw/raft/Tally.svelte';
-import { type Labeler, labeledView } from '../../../kit/draw/raft/view.ts';
-import { ringLayout, type Spots } from '../../../kit/draw/raft-layout.ts';
-import type { DrawnServer } from '../../../kit/draw/raft-view.ts';
-import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
-import { appendOf } from '../../../kit/worlds/projections/cluster-network.ts';
-import { confirmsEntries, voteLabel } from '../../../kit/worlds/raft/scene.ts';
+import RaftCluster from '../../../systems/raft/draw/RaftCluster.svelte';
+import { ringLayout, type Spots } from '../../../systems/raft/draw/raft-layout.ts';
+import type { DrawnServer } from '../../../systems/raft/draw/raft-view.ts';
+import Tally from '../../../systems/raft/draw/Tally.svelte';
+import { type Labeler, labeledView } from '../../../systems/raft/draw/view.ts';
+import { entryAt } from '../../../systems/raft/projection/log.ts';
+import { appendOf } from '../../../systems/raft/projection/network.ts';
+import { type ClusterState, leadersOf, nodeOf } from '../../../systems/raft/projection/state.ts';
+import { confirmsEntries, voteLabel } from '../../../systems/raft/scene.ts';
 import { changeOf, currentOf, electionIn } from './quorums.ts';
 import { FIVE, THREE } from './scenario.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: elect two leaders in one term by choosing the order of events.
 import type { Snippet } from 'svelte';
-import ClusterExercise from '../../../kit/draw/raft/ClusterExercise.svelte';
+import ClusterExercise from '../../../systems/raft/draw/RaftExercise.svelte';
 import { SOLUTION, twoLeaders } from './check.ts';
 import QuorumScene from './QuorumScene.svelte';
 import { byHand } from './scenario.ts';

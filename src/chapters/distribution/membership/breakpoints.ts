@@ -1,7 +1,7 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, labeled, plain, server } from '../../../kit/code/breakpoint.ts';
-import { matchIndexes } from '../../../kit/events/breakpoints/raft.ts';
+import { type Breakpoints, labeled, plain, server } from '../../../kit/play/breakpoint.ts';
+import { matchIndexes } from '../../../systems/raft/common-breakpoints.ts';
 
 const CONFIGURATION = 'engine/raft/configuration.ts';
 

@@ -2,10 +2,10 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import { leadersOf } from '../../../systems/raft/projection/state.ts';
+import type { ClusterResult } from '../../../systems/raft/scenario.ts';
 import type { Move } from './moves.ts';
 import { historyOf } from './scenario.ts';
 

@@ -6,8 +6,8 @@
 // 3. A message is delivered early with the simulator's `fire`.
 
 import type { World } from '../../../kit/engine.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import { ms } from '../../../kit/text/time.ts';
 
 /** Options for a cluster that advances only by moves. */
 export const MANUAL_SETUP = {

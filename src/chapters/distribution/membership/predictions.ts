@@ -4,7 +4,7 @@ import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { scriptOf } from '../../../kit/play/history.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
+import { leadersOf } from '../../../systems/raft/projection/state.ts';
 import { directSwitch } from './scenario.ts';
 
 export const howManyLeaders: PredictionDeclaration = {

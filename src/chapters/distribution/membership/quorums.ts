@@ -1,10 +1,10 @@
 // The majorities that a membership change needs, and those that an election needs during one.
 
 import { type ConfigurationView, majority } from '../../../kit/engine.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import { type LogView, lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
-import { confirmedBy } from '../../../kit/worlds/raft/scene.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import { type LogView, lastIndex } from '../../../systems/raft/projection/log.ts';
+import { type ClusterState, leadersOf, nodeOf } from '../../../systems/raft/projection/state.ts';
+import { confirmedBy } from '../../../systems/raft/scene.ts';
 
 export interface Quorum {
   readonly label: string;

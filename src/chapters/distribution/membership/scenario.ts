@@ -3,15 +3,15 @@
 
 import { BEHAVIOR_VERSION, FIRST_CLIENT, type Founders } from '../../../kit/engine.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
-import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
-import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
-import { type ClusterAction, clusterLabel, isAtOnce } from '../../../kit/worlds/raft/actions.ts';
-import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
-import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
-import { restartButton } from '../../../kit/worlds/raft/scene.ts';
-import type { ClusterWorld } from '../../../kit/worlds/raft/world.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
+import { ms } from '../../../kit/text/time.ts';
+import { type ClusterAction, clusterLabel, isAtOnce } from '../../../systems/raft/actions.ts';
+import { raftInvariants } from '../../../systems/raft/invariants.ts';
+import { lastIndex } from '../../../systems/raft/projection/log.ts';
+import { type ClusterState, leadersOf, nodeOf } from '../../../systems/raft/projection/state.ts';
+import { type ClusterScenario, clusterScenario } from '../../../systems/raft/scenario.ts';
+import { restartButton } from '../../../systems/raft/scene.ts';
+import type { ClusterWorld } from '../../../systems/raft/world.ts';
 import { allMoves, doMove, MANUAL_SETUP, type Move, moveLabel, moveName } from './moves.ts';
 import { changeOf } from './quorums.ts';
 import { narrateChange, narrateDirectSwitch, narrateMove } from './story.ts';

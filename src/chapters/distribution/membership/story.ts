@@ -1,17 +1,13 @@
 // The narration of the membership figures.
 
-import { captionOf } from '../../../kit/play/caption.ts';
 import { endOfDraft, type StepDraft, type StepDrafts } from '../../../kit/play/steps.ts';
-import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
-import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
-import { causeStep } from '../../../kit/worlds/raft/key-events.ts';
-import {
-  type ClusterPassage,
-  eventSteps,
-  narrateCluster,
-} from '../../../kit/worlds/raft/narrate.ts';
-import { withPhrases } from '../../../kit/worlds/raft/phrases.ts';
-import { partsOf, situationOf, troubleOf } from '../../../kit/worlds/raft/situation.ts';
+import { captionOf } from '../../../kit/text/caption.ts';
+import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
+import { causeStep } from '../../../systems/raft/key-events.ts';
+import { type ClusterPassage, eventSteps, narrateCluster } from '../../../systems/raft/narrate.ts';
+import { withPhrases } from '../../../systems/raft/phrases.ts';
+import { leadersOf } from '../../../systems/raft/projection/state.ts';
+import { partsOf, situationOf, troubleOf } from '../../../systems/raft/situation.ts';
 import { type Change, changeOf, currentOf, type Quorum } from './quorums.ts';
 
 type Entry = ClusterPassage['entries'][number];

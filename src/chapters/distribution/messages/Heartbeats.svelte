@@ -1,12 +1,12 @@
 <script lang="ts">
 // Figure: C's heartbeats traveling to A and B, and what each of them concludes.
 
-import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
-import { type Labeler, labeledView } from '../../../kit/draw/raft/view.ts';
-import type { RaftLayout } from '../../../kit/draw/raft-layout.ts';
+import { capitalize } from '../../../kit/text/format.ts';
+import { lettersText } from '../../../kit/text/nodes.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { capitalize } from '../../../kit/ui/format.ts';
-import { lettersText } from '../../../kit/worlds/nodes.ts';
+import RaftCluster from '../../../systems/raft/draw/RaftCluster.svelte';
+import type { RaftLayout } from '../../../systems/raft/draw/raft-layout.ts';
+import { type Labeler, labeledView } from '../../../systems/raft/draw/view.ts';
 import Monitor from './Monitor.svelte';
 import { messages } from './scenario.ts';
 import { conditionOf, suspectsOf } from './story.ts';

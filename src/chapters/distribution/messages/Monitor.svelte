@@ -1,7 +1,7 @@
 <script lang="ts">
 // One server's view of C, drawn like a heart monitor: a spike for each heartbeat received, and a bar
 // that compares the current silence with the timeout.
-import { lettersText } from '../../../kit/worlds/nodes.ts';
+import { lettersText } from '../../../kit/text/nodes.ts';
 import type { MessagesState } from './projection.ts';
 import { suspectsOf } from './story.ts';
 import { C } from './world.ts';

@@ -2,14 +2,14 @@
 // Exercises: cause a false suspicion, by interfering with C or only with its heartbeats. The
 // diagram draws C between its peers, so that no two heartbeats cross.
 import type { Snippet } from 'svelte';
-import type { Selection } from '../../../kit/draw/cluster-selection.ts';
-import LaneBars from '../../../kit/draw/LaneBars.svelte';
-import { beforeActing } from '../../../kit/draw/raft/selection-buttons.ts';
-import SpaceTime from '../../../kit/draw/SpaceTime.svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import { ms } from '../../../kit/text/time.ts';
+import LaneBars from '../../../systems/raft/draw/LaneBars.svelte';
+import SpaceTime from '../../../systems/raft/draw/SpaceTime.svelte';
+import type { Selection } from '../../../systems/raft/draw/selection.ts';
+import { beforeActing } from '../../../systems/raft/draw/selection-buttons.ts';
 import { FOR_TICKS } from './actions.ts';
 import { disagree, SOLUTION, SOLUTION_DISAGREE, suspectsLiveServer } from './check.ts';
 import type { MessagesState } from './projection.ts';

@@ -3,13 +3,13 @@
 
 import { TICKS_PER_MS, type WorldAction } from '../../../kit/engine.ts';
 import { actionParser, integer } from '../../../kit/play/action-schema.ts';
-import { letterOf, msText } from '../../../kit/worlds/nodes.ts';
+import { letterOf, msText } from '../../../kit/text/nodes.ts';
 import {
   clusterLabel,
   parseClusterAction,
   type Timed,
   withTiming,
-} from '../../../kit/worlds/raft/actions.ts';
+} from '../../../systems/raft/actions.ts';
 
 /** The simulator actions that apply to a world without disks or clients. */
 const VERBS = [

@@ -1,6 +1,6 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, duration, server } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, duration, server } from '../../../kit/play/breakpoint.ts';
 
 const DETECTOR = 'src/chapters/distribution/messages/detector.ts';
 

@@ -4,7 +4,7 @@ import { TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
-import { letterOf, msText } from '../../../kit/worlds/nodes.ts';
+import { letterOf, msText } from '../../../kit/text/nodes.ts';
 import type { MessagesAction } from './actions.ts';
 import { PERIOD_TICKS, TIMEOUT_TICKS } from './detector.ts';
 import type { MessagesState } from './projection.ts';

@@ -9,7 +9,7 @@ import {
   type ClusterState,
   clusterProjection,
   nodeOf,
-} from '../../../kit/worlds/projections/cluster.ts';
+} from '../../../systems/raft/projection/state.ts';
 import { TIMEOUT_TICKS } from './detector.ts';
 import { type MessagesEvent, SERVERS } from './world.ts';
 

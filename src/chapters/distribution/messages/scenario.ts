@@ -2,8 +2,8 @@
 // silent.
 
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { shortenCluster } from '../../../kit/worlds/raft/actions.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import { shortenCluster } from '../../../systems/raft/actions.ts';
 import { FOR_TICKS, labelMessages, type MessagesAction, parseMessages } from './actions.ts';
 import { type MessagesState, NOTHING_SENT, projectMessages } from './projection.ts';
 import { DETECTOR_EVENTS, narrate } from './story.ts';

@@ -1,14 +1,14 @@
 // The narration of the failure detector, which contrasts a server's state with what its peers see.
 
 import type { Descriptions } from '../../../kit/events/description.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
-import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import { withPhrases } from '../../../kit/worlds/raft/phrases.ts';
-import { partsOf } from '../../../kit/worlds/raft/situation.ts';
-import { msText } from '../../../kit/worlds/time.ts';
+import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
+import { sentence } from '../../../kit/text/sentence.ts';
+import { msText } from '../../../kit/text/time.ts';
+import { withPhrases } from '../../../systems/raft/phrases.ts';
+import type { NodeView } from '../../../systems/raft/projection/node.ts';
+import { nodeOf } from '../../../systems/raft/projection/state.ts';
+import { partsOf } from '../../../systems/raft/situation.ts';
 import { labelMessages, type MessagesAction } from './actions.ts';
 import type { DetectorEvent } from './detector.ts';
 import type { MessagesState } from './projection.ts';

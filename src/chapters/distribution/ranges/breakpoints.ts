@@ -1,7 +1,7 @@
 // The code behind a move, and behind a read with a stale range map.
 
-import { type Breakpoints, labeled, server } from '../../../kit/code/breakpoint.ts';
-import database from '../../../kit/events/breakpoints/database.ts';
+import { type Breakpoints, labeled, server } from '../../../kit/play/breakpoint.ts';
+import database from '../../../systems/database/common-breakpoints.ts';
 
 export default {
   'client.moved': {

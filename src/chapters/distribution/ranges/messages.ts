@@ -1,6 +1,6 @@
 // The messages of the ranges figures: those in flight, and the last one at each storage server.
 
-import { letterOf } from '../../../kit/worlds/nodes.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
 import { rangeOf } from './keys.ts';
 import type { RangesState } from './projection.ts';
 import type { RangesEvent } from './world.ts';

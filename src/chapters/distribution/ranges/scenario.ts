@@ -2,8 +2,8 @@
 
 import { boolean, integer, matching, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
-import { STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import { STORAGE } from '../../../systems/database/small-cluster.ts';
 import { existingKey, KEY, KEYS, rangeName } from './keys.ts';
 import { ownerOf, project, type RangesState } from './projection.ts';
 import { narrate, RANGES_EVENTS } from './story.ts';

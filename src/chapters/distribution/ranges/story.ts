@@ -2,10 +2,10 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import { KEY, rangeName, rangeOf } from './keys.ts';
 import { ownerOf, type RangesState } from './projection.ts';
 import type { RangesAction, RangesEvent } from './world.ts';

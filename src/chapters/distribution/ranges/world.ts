@@ -17,7 +17,7 @@ import {
   type WorldEvent,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import { SmallCluster, STORAGE } from '../../../kit/worlds/database/small-cluster.ts';
+import { SmallCluster, STORAGE } from '../../../systems/database/small-cluster.ts';
 import { KEY, KEYS, rangeOf, STARTS } from './keys.ts';
 
 const READER = FIRST_CLIENT;

@@ -1,16 +1,17 @@
 <script lang="ts">
 // Draws the inside of server B: its records in memory and on disk, and the response that it holds
 // back until the two agree. A record approaches the disk during its sync, and enters it at the end.
-import { wordOf } from '../../../kit/draw/logs/layout.ts';
+
 import Medium from '../../../kit/draw/Medium.svelte';
-import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
-import { type Labeler, labeledView } from '../../../kit/draw/raft/view.ts';
-import { progressOf, type RaftLayout } from '../../../kit/draw/raft-layout.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import type { SavedView } from '../../../kit/worlds/projections/cluster-node.ts';
-import { confirmsEntries, voteLabel } from '../../../kit/worlds/raft/scene.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import { ms } from '../../../kit/text/time.ts';
+import { wordOf } from '../../../systems/raft/draw/logs/layout.ts';
+import RaftCluster from '../../../systems/raft/draw/RaftCluster.svelte';
+import { progressOf, type RaftLayout } from '../../../systems/raft/draw/raft-layout.ts';
+import { type Labeler, labeledView } from '../../../systems/raft/draw/view.ts';
+import type { SavedView } from '../../../systems/raft/projection/node.ts';
+import { confirmsEntries, voteLabel } from '../../../systems/raft/scene.ts';
 import { A, B, C, type realLog } from './scenario.ts';
 import { heldBy, isRecovering, voterIn } from './story.ts';
 

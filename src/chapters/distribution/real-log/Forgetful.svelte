@@ -1,10 +1,11 @@
 <script lang="ts">
 // Figure: a server votes and loses power, with a reliable disk and with one that ignores syncs.
-import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
-import { storyButtons } from '../../../kit/draw/raft/story-buttons.ts';
-import { labeledView, withoutPreVotes } from '../../../kit/draw/raft/view.ts';
+
 import Figure from '../../../kit/ui/Figure.svelte';
-import { voteLabel } from '../../../kit/worlds/raft/scene.ts';
+import RaftCluster from '../../../systems/raft/draw/RaftCluster.svelte';
+import { storyButtons } from '../../../systems/raft/draw/story-buttons.ts';
+import { labeledView, withoutPreVotes } from '../../../systems/raft/draw/view.ts';
+import { voteLabel } from '../../../systems/raft/scene.ts';
 import { A, B, C, DISK_NAMES, forgetful, TWICE } from './scenario.ts';
 
 const LAYOUT = {

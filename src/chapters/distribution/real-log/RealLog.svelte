@@ -10,8 +10,8 @@ await prepare(realLog);
 import { Player } from '../../../kit/play/player.svelte.ts';
 import type { Button } from '../../../kit/ui/Actions.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
-import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import type { ClusterState } from '../../../systems/raft/projection/state.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
 import DiskScene from './DiskScene.svelte';
 import { voterIn } from './story.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: elect two leaders in one term. The election safety invariant checks the result.
 import type { Snippet } from 'svelte';
-import ClusterExercise from '../../../kit/draw/raft/ClusterExercise.svelte';
+import ClusterExercise from '../../../systems/raft/draw/RaftExercise.svelte';
 import { SOLUTION, twoInOneTerm } from './check.ts';
 import { twoLeaders } from './scenario.ts';
 

@@ -1,7 +1,7 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, labeled, server } from '../../../kit/code/breakpoint.ts';
-import { HELD } from '../../../kit/events/breakpoints/raft.ts';
+import { type Breakpoints, labeled, server } from '../../../kit/play/breakpoint.ts';
+import { HELD } from '../../../systems/raft/common-breakpoints.ts';
 
 export default {
   release: {

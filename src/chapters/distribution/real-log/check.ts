@@ -4,9 +4,9 @@
 import { withLetters } from '../../../kit/events/violation-text.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { ClusterResult } from '../../../systems/raft/scenario.ts';
 import { A, B, C, twoLeaders } from './scenario.ts';
 
 export function twoInOneTerm({ entries, state }: ClusterResult): Verdict {

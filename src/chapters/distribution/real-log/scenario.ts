@@ -1,11 +1,11 @@
 // Scenarios for Raft's persistent state, with reliable disks and with a disk that ignores syncs.
 
 import { FIRST_CLIENT } from '../../../kit/engine.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
-import { pairScenario } from '../../../kit/worlds/raft/pair.ts';
-import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import { raftInvariants } from '../../../systems/raft/invariants.ts';
+import { pairScenario } from '../../../systems/raft/pair.ts';
+import { clusterScenario } from '../../../systems/raft/scenario.ts';
 import { narrate, narrateSecondVote, VOTER } from './story.ts';
 
 export const [A, B, C] = [1, VOTER, 3] as const;

@@ -1,22 +1,22 @@
 // The response that B holds back, and the narration of the drawing that shows its memory and disk.
 
 import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
-import { DURABLE, LOST, VOLATILE } from '../../../kit/play/concepts.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
 import {
   keySteps,
   type Passage,
   type StepDraft,
   type StepDrafts,
 } from '../../../kit/play/steps.ts';
-import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
-import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import { motionUntil } from '../../../kit/worlds/raft/ending.ts';
-import { type ClusterPassage, narrateCluster } from '../../../kit/worlds/raft/narrate.ts';
-import type { PairEvent, PairState } from '../../../kit/worlds/raft/pair.ts';
-import { partsOf } from '../../../kit/worlds/raft/situation.ts';
+import { DURABLE, LOST, VOLATILE } from '../../../kit/text/concepts.ts';
+import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
+import { sentence } from '../../../kit/text/sentence.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import { motionUntil } from '../../../systems/raft/ending.ts';
+import { type ClusterPassage, narrateCluster } from '../../../systems/raft/narrate.ts';
+import type { PairEvent, PairState } from '../../../systems/raft/pair.ts';
+import type { NodeView } from '../../../systems/raft/projection/node.ts';
+import { type ClusterState, leadersOf, nodeOf } from '../../../systems/raft/projection/state.ts';
+import { partsOf } from '../../../systems/raft/situation.ts';
 
 /** The server whose inside is drawn. */
 export const VOTER = 2;

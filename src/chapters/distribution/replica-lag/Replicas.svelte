@@ -1,9 +1,9 @@
 <script lang="ts">
 // Draws a trial: three servers with their logs, the clients, and the messages between them.
 import Cells from '../../../kit/draw/Cells.svelte';
-import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
-import type { Spots } from '../../../kit/draw/raft-layout.ts';
-import type { DrawnServer, RaftView } from '../../../kit/draw/raft-view.ts';
+import RaftCluster from '../../../systems/raft/draw/RaftCluster.svelte';
+import type { Spots } from '../../../systems/raft/draw/raft-layout.ts';
+import type { DrawnServer, RaftView } from '../../../systems/raft/draw/raft-view.ts';
 import { seesUpdate } from './check.ts';
 import type { TrialView } from './projection.ts';
 import { nameOf } from './story.ts';

@@ -1,6 +1,6 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, labeled, plain, server } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled, plain, server } from '../../../kit/play/breakpoint.ts';
 
 const REPLICA = 'src/chapters/distribution/replica-lag/replica.ts';
 

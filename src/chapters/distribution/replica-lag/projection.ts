@@ -5,7 +5,7 @@ import {
   type NetworkView,
   projectNetwork,
   QUIET_NETWORK,
-} from '../../../kit/worlds/projections/cluster-network.ts';
+} from '../../../systems/raft/projection/network.ts';
 import { A, type Call, OLD, SERVERS, type Trial, type TrialEvent } from './trial.ts';
 
 export interface TrialView {

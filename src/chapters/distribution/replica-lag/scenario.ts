@@ -2,7 +2,7 @@
 
 import { integer, oneOf } from '../../../kit/play/action-schema.ts';
 import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
-import { withPhrases } from '../../../kit/worlds/raft/phrases.ts';
+import { withPhrases } from '../../../systems/raft/phrases.ts';
 import { decisiveTrial } from './check.ts';
 import { projectTrial, startOf, type TrialView } from './projection.ts';
 import { nameOf, narrateTrial, TRIAL_EVENTS } from './story.ts';

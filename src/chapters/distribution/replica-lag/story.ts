@@ -2,7 +2,7 @@
 
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
 import { seesUpdate } from './check.ts';
 import type { TrialView } from './projection.ts';
 import { ANN, BOB, type Call, NEW, OLD, type OwnEvent, type TrialEvent } from './trial.ts';

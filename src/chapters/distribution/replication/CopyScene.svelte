@@ -2,15 +2,15 @@
 // Draws one write: the waiting client, the leader and its followers, and on each server the
 // entry's copy in the log and the value in the state machine.
 import type { ComponentProps } from 'svelte';
-import { appliedOn } from '../../../kit/draw/logs/layout.ts';
-import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
-import Tally from '../../../kit/draw/raft/Tally.svelte';
-import { labeledView } from '../../../kit/draw/raft/view.ts';
-import type { Spots } from '../../../kit/draw/raft-layout.ts';
 import { FIRST_CLIENT, majority } from '../../../kit/engine.ts';
-import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
-import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
-import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
+import { appliedOn } from '../../../systems/raft/draw/logs/layout.ts';
+import RaftCluster from '../../../systems/raft/draw/RaftCluster.svelte';
+import type { Spots } from '../../../systems/raft/draw/raft-layout.ts';
+import Tally from '../../../systems/raft/draw/Tally.svelte';
+import { labeledView } from '../../../systems/raft/draw/view.ts';
+import { entryAt } from '../../../systems/raft/projection/log.ts';
+import type { NodeView } from '../../../systems/raft/projection/node.ts';
+import { type ClusterState, leadersOf } from '../../../systems/raft/projection/state.ts';
 import { copyOn, entryOn, labelOf, latestWrite } from './story.ts';
 
 interface Props extends Pick<

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: try to lose an acknowledged write.
 import type { Snippet } from 'svelte';
-import ClusterExercise from '../../../kit/draw/raft/ClusterExercise.svelte';
+import ClusterExercise from '../../../systems/raft/draw/RaftExercise.svelte';
 import { KEEP_SOLUTION, keepsOne } from './check.ts';
 import { keepOne } from './scenario.ts';
 

@@ -1,9 +1,10 @@
 <script lang="ts">
 // Figures: the repair of conflicting logs, the election restriction, and Figure 8 of the Raft paper.
-import LogMap from '../../../kit/draw/logs/LogMap.svelte';
-import { storyButtons } from '../../../kit/draw/raft/story-buttons.ts';
-import Tally from '../../../kit/draw/raft/Tally.svelte';
+
 import Figure from '../../../kit/ui/Figure.svelte';
+import LogMap from '../../../systems/raft/draw/logs/LogMap.svelte';
+import { storyButtons } from '../../../systems/raft/draw/story-buttons.ts';
+import Tally from '../../../systems/raft/draw/Tally.svelte';
 import { holdersOf, isOldCommitted } from './logs.ts';
 import {
   A_CRASHES,

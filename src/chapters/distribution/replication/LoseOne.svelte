@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: lose an entry that is durable on one server but not committed.
 import type { Snippet } from 'svelte';
-import ClusterExercise from '../../../kit/draw/raft/ClusterExercise.svelte';
+import ClusterExercise from '../../../systems/raft/draw/RaftExercise.svelte';
 import { LOSE_SOLUTION, losesOne } from './check.ts';
 import { LOSE_STEP_TICKS, loseOne } from './scenario.ts';
 

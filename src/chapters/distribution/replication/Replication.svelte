@@ -7,8 +7,8 @@ await prepare(replication);
 </script>
 
 <script lang="ts">
-import ClusterFigure from '../../../kit/draw/raft/ClusterFigure.svelte';
-import ServerMenu from '../../../kit/draw/raft/ServerMenu.svelte';
+import ClusterFigure from '../../../systems/raft/draw/RaftFigure.svelte';
+import ServerMenu from '../../../systems/raft/draw/ServerMenu.svelte';
 import CopyScene from './CopyScene.svelte';
 import { buttonsOf, serverButtons } from './story.ts';
 </script>

@@ -2,11 +2,11 @@
 // The servers that hold a write before and after a failover, if one part of the commit rule differs.
 
 import Server from '../../../kit/draw/Server.svelte';
-import ServerRow from '../../../kit/draw/ServerRow.svelte';
-import { plural } from '../../../kit/ui/format.ts';
-import { serverName } from '../../../kit/what-if/cluster.ts';
+import { plural } from '../../../kit/text/format.ts';
 import { outcome } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
+import ServerRow from '../../../systems/raft/draw/ServerRow.svelte';
+import { serverName } from '../../../systems/raft/what-if.ts';
 import { OLD_TERM_RUNS, RUNS } from './what-if.ts';
 
 const copies = RUNS.map(({ copies, before, after, acceptsWrites }) => {

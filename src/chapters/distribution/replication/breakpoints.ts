@@ -1,7 +1,7 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, labeled, plain } from '../../../kit/code/breakpoint.ts';
-import raft, { HELD } from '../../../kit/events/breakpoints/raft.ts';
+import { type Breakpoints, labeled, plain } from '../../../kit/play/breakpoint.ts';
+import raft, { HELD } from '../../../systems/raft/common-breakpoints.ts';
 
 export default {
   edit: {

@@ -3,10 +3,10 @@
 import { ClientHistory, checkLinearizable, FIRST_CLIENT } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import { lastIndex } from '../../../systems/raft/projection/log.ts';
+import type { ClusterResult } from '../../../systems/raft/scenario.ts';
 import { keepOne, LOSE_STEP_TICKS, loseOne } from './scenario.ts';
 
 type Entries = ClusterResult['entries'];

@@ -5,17 +5,17 @@
 // clock so that a chosen server times out first.
 
 import { FIRST_CLIENT, majority, type Recorded, type WorldEvent } from '../../../kit/engine.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import { keySteps, type StepDraft, type StepDrafts } from '../../../kit/play/steps.ts';
-import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
-import { type ClusterState, leadersOf } from '../../../kit/worlds/projections/cluster.ts';
-import { entryAt } from '../../../kit/worlds/projections/cluster-log.ts';
-import { entryParts } from '../../../kit/worlds/raft/entries.ts';
-import { narrateLogMap } from '../../../kit/worlds/raft/log-story.ts';
-import { type ClusterPassage, narrateCluster } from '../../../kit/worlds/raft/narrate.ts';
-import { partsOf } from '../../../kit/worlds/raft/situation.ts';
-import type { ClusterWorld } from '../../../kit/worlds/raft/world.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
+import { ms } from '../../../kit/text/time.ts';
+import { entryParts } from '../../../systems/raft/entries.ts';
+import { narrateLogMap } from '../../../systems/raft/log-story.ts';
+import { type ClusterPassage, narrateCluster } from '../../../systems/raft/narrate.ts';
+import { entryAt } from '../../../systems/raft/projection/log.ts';
+import { type ClusterState, leadersOf } from '../../../systems/raft/projection/state.ts';
+import { partsOf } from '../../../systems/raft/situation.ts';
+import type { ClusterWorld } from '../../../systems/raft/world.ts';
 
 const [A, B, C, D, E] = [1, 2, 3, 4, 5] as const;
 const ALL = [A, B, C, D, E];

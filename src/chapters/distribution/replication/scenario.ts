@@ -1,16 +1,16 @@
 // Scenarios for the log replication figures, in which followers converge on the leader's log.
 
 import { BEHAVIOR_VERSION } from '../../../kit/engine.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import { ms } from '../../../kit/text/time.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
 import {
   CHOSEN_CANDIDATES,
   crash,
   request,
   SETTLING,
   WITHOUT_D_AND_E,
-} from '../../../kit/worlds/raft/moves.ts';
-import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+} from '../../../systems/raft/moves.ts';
+import { clusterScenario } from '../../../systems/raft/scenario.ts';
 import { narrateLogs, narrateOldLog, STAGES } from './logs.ts';
 import { narrate, put, slowDisk } from './story.ts';
 

@@ -1,30 +1,30 @@
 // The buttons, message labels and narration of the replication drawing, which follows the latest write.
 
-import type { Labeler } from '../../../kit/draw/raft/view.ts';
 import { FIRST_CLIENT, majority } from '../../../kit/engine.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
 import type { StepDraft } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
-import {
-  type ClusterState,
-  type CommandView,
-  leadersOf,
-} from '../../../kit/worlds/projections/cluster.ts';
-import type { OperationView } from '../../../kit/worlds/projections/cluster-clients.ts';
-import type { LogEntry } from '../../../kit/worlds/projections/cluster-log.ts';
-import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import type { ClusterAction, Timed } from '../../../kit/worlds/raft/actions.ts';
-import { withEnding } from '../../../kit/worlds/raft/ending.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
+import { ms } from '../../../kit/text/time.ts';
+import type { ClusterAction, Timed } from '../../../systems/raft/actions.ts';
+import type { Labeler } from '../../../systems/raft/draw/view.ts';
+import { withEnding } from '../../../systems/raft/ending.ts';
 import {
   type ClusterPassage,
   eventSteps,
   narrateCluster,
   outcomeCode,
-} from '../../../kit/worlds/raft/narrate.ts';
-import { confirmedBy, confirmsEntries, restartButton } from '../../../kit/worlds/raft/scene.ts';
-import { partsOf, situationOf } from '../../../kit/worlds/raft/situation.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+} from '../../../systems/raft/narrate.ts';
+import type { OperationView } from '../../../systems/raft/projection/clients.ts';
+import type { LogEntry } from '../../../systems/raft/projection/log.ts';
+import type { NodeView } from '../../../systems/raft/projection/node.ts';
+import {
+  type ClusterState,
+  type CommandView,
+  leadersOf,
+} from '../../../systems/raft/projection/state.ts';
+import { confirmedBy, confirmsEntries, restartButton } from '../../../systems/raft/scene.ts';
+import { partsOf, situationOf } from '../../../systems/raft/situation.ts';
 
 export interface Write {
   /** For example, `x = 3`. */

@@ -1,12 +1,12 @@
 // The trial of the replication figure, in which the reader edits the leader's commit rule.
 
 import { FIRST_CLIENT, type Random } from '../../../kit/engine.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import { type ClusterTrial, clusterFailure } from '../../../kit/worlds/raft/failure.ts';
-import { randomFault } from '../../../kit/worlds/raft/random-faults.ts';
-import { clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
-import { CALL_TICKS_MAX } from '../../../kit/worlds/raft/stall.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import { type ClusterTrial, clusterFailure } from '../../../systems/raft/failure.ts';
+import { randomFault } from '../../../systems/raft/random-faults.ts';
+import { clusterScenario } from '../../../systems/raft/scenario.ts';
+import { CALL_TICKS_MAX } from '../../../systems/raft/stall.ts';
 import { A_CRASHES, ON_A_MAJORITY, replication, STAGED } from './scenario.ts';
 import { slowDisk } from './story.ts';
 

@@ -4,12 +4,12 @@ import { importEdited } from '../../../kit/edited.ts';
 import { type clusterWorld, FIRST_CLIENT } from '../../../kit/engine.ts';
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { editedCluster, SERVERS } from '../../../kit/what-if/cluster.ts';
-import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import { crash, ELECT_A } from '../../../kit/worlds/raft/moves.ts';
-import { ClusterWorld } from '../../../kit/worlds/raft/world.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import { crash, ELECT_A } from '../../../systems/raft/moves.ts';
+import type { ClusterState } from '../../../systems/raft/projection/state.ts';
+import { editedCluster, SERVERS } from '../../../systems/raft/what-if.ts';
+import { ClusterWorld } from '../../../systems/raft/world.ts';
 import { isOldCommitted } from './logs.ts';
 import { A_CRASHES, figureEight, LOGS, ON_A_MAJORITY } from './scenario.ts';
 

@@ -1,6 +1,6 @@
 // The code that distinguishes each commit path (series.ts), as it runs during a load test.
 
-import { type Breakpoints, labeled, server } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled, server } from '../../../kit/play/breakpoint.ts';
 
 const PROPOSE = {
   path: 'engine/distributed/proxy/commit-proxy.ts',

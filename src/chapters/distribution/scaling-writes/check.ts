@@ -1,7 +1,7 @@
 // Checks a measured cluster against the exercise's targets for throughput and latency.
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import type { ScalingAction, ScalingState } from './scenario.ts';
 import { PATHS } from './series.ts';
 

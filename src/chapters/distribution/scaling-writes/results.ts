@@ -1,7 +1,7 @@
 // Caches the results of load tests. A page fills the cache from content/recorded/, because the
 // tests take seconds. Tests and the Code panel run the engine.
 
-import { isWatched } from '../../../kit/code/watch.ts';
+import { isWatched } from '../../../tools/code/watch.ts';
 import { PATHS, SIZES } from './series.ts';
 import { type Measurement, measure, type Trial } from './trial.ts';
 

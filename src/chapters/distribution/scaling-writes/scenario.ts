@@ -5,8 +5,8 @@ import { DATABASE_BEHAVIOR_VERSION, FIRST_STORAGE, type ServerLoad } from '../..
 import { integer, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped } from '../../../kit/ui/format.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
+import { grouped } from '../../../kit/text/format.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
 import { resultOf } from './results.ts';
 import { PATHS, type Series, SIZES } from './series.ts';
 import type { Measurement } from './trial.ts';

@@ -2,14 +2,14 @@
 // Draws the leader's log above C's, aligned by index, with the snapshot that fills C's gap.
 
 import Log from '../../../kit/draw/Log.svelte';
-import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
-import { type Labeler, labeledView, withoutPreVotes } from '../../../kit/draw/raft/view.ts';
-import type { RaftLayout } from '../../../kit/draw/raft-layout.ts';
-import { cssPercent, plural } from '../../../kit/ui/format.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
-import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
-import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
+import { cssPercent, plural } from '../../../kit/text/format.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import RaftCluster from '../../../systems/raft/draw/RaftCluster.svelte';
+import type { RaftLayout } from '../../../systems/raft/draw/raft-layout.ts';
+import { type Labeler, labeledView, withoutPreVotes } from '../../../systems/raft/draw/view.ts';
+import { lastIndex } from '../../../systems/raft/projection/log.ts';
+import type { NodeView } from '../../../systems/raft/projection/node.ts';
+import type { ClusterState } from '../../../systems/raft/projection/state.ts';
 import { C } from './scenario.ts';
 import { catchUpOf, chunkOf } from './story.ts';
 

@@ -9,8 +9,8 @@ await prepare(snapshots);
 <script lang="ts">
 import Figure from '../../../kit/ui/Figure.svelte';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
-import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import type { ClusterState } from '../../../systems/raft/projection/state.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
 import GapScene from './GapScene.svelte';
 import { catchUpOf } from './story.ts';
 

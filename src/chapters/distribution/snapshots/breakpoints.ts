@@ -1,6 +1,6 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, labeled, server } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled, server } from '../../../kit/play/breakpoint.ts';
 
 const REPLICATE = 'engine/raft/replicate.ts';
 const LOG_START = labeled('log starts after entry', 'core.log.startIndex');

@@ -5,10 +5,10 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import type { ClusterState } from '../../../kit/worlds/projections/cluster.ts';
-import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import type { ClusterResult } from '../../../kit/worlds/raft/scenario.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import { lastIndex } from '../../../systems/raft/projection/log.ts';
+import type { ClusterState } from '../../../systems/raft/projection/state.ts';
+import type { ClusterResult } from '../../../systems/raft/scenario.ts';
 import { C, catchUp, heal, withoutCompaction, write } from './scenario.ts';
 
 type Entries = ClusterResult['entries'];

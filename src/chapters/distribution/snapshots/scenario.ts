@@ -1,10 +1,10 @@
 // Scenarios for the snapshot figures: a server reconnects after the leader has compacted the
 // entries that it missed.
 
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import { raftInvariants } from '../../../kit/worlds/raft/invariants.ts';
-import { type ClusterOptions, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import { raftInvariants } from '../../../systems/raft/invariants.ts';
+import { type ClusterOptions, clusterScenario } from '../../../systems/raft/scenario.ts';
 import { STAGES, stage } from './stages.ts';
 import { LAGGARD, narrate } from './story.ts';
 

@@ -2,8 +2,8 @@
 // conditions instead of fixed times, so they work with any timing.
 
 import { FIRST_CLIENT, peekMessage, TICKS_PER_MS } from '../../../kit/engine.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
-import type { ClusterWorld } from '../../../kit/worlds/raft/world.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { ClusterWorld } from '../../../systems/raft/world.ts';
 
 const WRITES = 8;
 const WAIT_TICKS = 2000 * TICKS_PER_MS;

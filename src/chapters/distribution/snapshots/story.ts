@@ -1,20 +1,16 @@
 // The progress of C's catch-up, and its narration.
 
 import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import { type ClusterState, leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import { lastIndex } from '../../../kit/worlds/projections/cluster-log.ts';
-import type { MessageView } from '../../../kit/worlds/projections/cluster-network.ts';
-import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import {
-  type ClusterPassage,
-  eventSteps,
-  narrateCluster,
-} from '../../../kit/worlds/raft/narrate.ts';
-import { withPhrases } from '../../../kit/worlds/raft/phrases.ts';
-import { partsOf } from '../../../kit/worlds/raft/situation.ts';
-import { slowMotionMs } from '../../../kit/worlds/time.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import { slowMotionMs } from '../../../kit/text/time.ts';
+import { type ClusterPassage, eventSteps, narrateCluster } from '../../../systems/raft/narrate.ts';
+import { withPhrases } from '../../../systems/raft/phrases.ts';
+import { lastIndex } from '../../../systems/raft/projection/log.ts';
+import type { MessageView } from '../../../systems/raft/projection/network.ts';
+import type { NodeView } from '../../../systems/raft/projection/node.ts';
+import { type ClusterState, leadersOf, nodeOf } from '../../../systems/raft/projection/state.ts';
+import { partsOf } from '../../../systems/raft/situation.ts';
 
 /** The server that falls behind. */
 export const LAGGARD = 3;

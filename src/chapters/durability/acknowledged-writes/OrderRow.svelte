@@ -3,10 +3,10 @@
 // During a step, whatever differs between the step's two states travels to its place.
 import { easeSinInOut, interpolateNumber, scaleLinear } from 'd3';
 import Laptop from '../../../kit/draw/Laptop.svelte';
-import Card from '../../../kit/draw/lsm/Card.svelte';
 import type { Between } from '../../../kit/play/run-player.svelte.ts';
-import type { Entry } from '../../../kit/worlds/lsm/state.ts';
-import type { WriteState } from '../../../kit/worlds/projections/store.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
+import type { Entry } from '../../../systems/store/lsm/state.ts';
+import type { WriteState } from '../../../systems/store/projections/store.ts';
 import { isRejected, type OrdersState, viewOf } from './projection.ts';
 
 interface Props {

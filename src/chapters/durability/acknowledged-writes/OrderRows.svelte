@@ -3,7 +3,7 @@
 import { scaleLinear } from 'd3';
 import Medium from '../../../kit/draw/Medium.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
 import OrderRow from './OrderRow.svelte';
 import Plug from './Plug.svelte';
 import { clientWrites, unsyncedIn } from './projection.ts';

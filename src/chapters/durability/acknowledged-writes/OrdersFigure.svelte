@@ -7,7 +7,7 @@ import { Player, type PlayerOf } from '../../../kit/play/player.svelte.ts';
 import type { Button } from '../../../kit/ui/Actions.svelte';
 import Figure, { type FigureOverrides } from '../../../kit/ui/Figure.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
-import { isInFlight } from '../../../kit/worlds/projections/store.ts';
+import { isInFlight } from '../../../systems/store/projections/store.ts';
 import OrderRows from './OrderRows.svelte';
 import { clientWrites } from './projection.ts';
 import { acknowledgedWrites, SYNCS, WRITES_MAX } from './scenario.ts';

@@ -5,7 +5,7 @@ import { onDestroy, type Snippet, untrack } from 'svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
 import { scriptOf } from '../../../kit/play/history.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import { losesNothing, noOrders, PROOF_ORDERS_MIN, SAFE } from './checks.ts';
 import OrdersFigure from './OrdersFigure.svelte';
 import { type Proof, prove } from './prove.ts';

@@ -4,9 +4,9 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import { DURABLE, LOST } from '../../../kit/play/concepts.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
-import type { StoreState } from '../../../kit/worlds/projections/store.ts';
+import { DURABLE, LOST } from '../../../kit/text/concepts.ts';
+import { sentence } from '../../../kit/text/sentence.ts';
+import type { StoreState } from '../../../systems/store/projections/store.ts';
 import { clientWrites, type OrdersState, writesWithVerdict } from './projection.ts';
 import type { Proof } from './prove.ts';
 import { acknowledgedWrites } from './scenario.ts';

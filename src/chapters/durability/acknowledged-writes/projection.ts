@@ -9,13 +9,13 @@
 // If the store fails to open, every write counts as missing.
 
 import type { Projection, Recorded } from '../../../kit/engine.ts';
-import type { SegmentState } from '../../../kit/worlds/projections/files.ts';
+import type { SegmentState } from '../../../systems/disk/projection.ts';
 import {
   projectStore,
   type StoreState,
   type WriteState,
-} from '../../../kit/worlds/projections/store.ts';
-import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';
+} from '../../../systems/store/projections/store.ts';
+import type { StoreFigureEvent } from '../../../systems/store/world.ts';
 import type { OrdersEvent } from './world.ts';
 
 export interface OrdersState {

@@ -10,7 +10,7 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import { actionsAt, type History, run } from '../../../kit/play/history.ts';
-import type { Survival } from '../../../kit/worlds/store/world.ts';
+import type { Survival } from '../../../systems/store/world.ts';
 import { clientWrites, type OrdersState, verdictOf } from './projection.ts';
 import { acknowledgedWrites } from './scenario.ts';
 import type { OrdersAction, OrdersEvent } from './world.ts';

@@ -2,12 +2,12 @@
 
 import { Recorder, type SyncMode } from '../../../kit/engine.ts';
 import { boolean, integer, oneOf, optional } from '../../../kit/play/action-schema.ts';
-import { DURABLE } from '../../../kit/play/concepts.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
-import { NO_STORE } from '../../../kit/worlds/projections/store.ts';
-import { CLIENT_EVENTS } from '../../../kit/worlds/store/client-events.ts';
-import { RESTART_LABELS, SURVIVALS } from '../../../kit/worlds/store/world.ts';
+import { DURABLE } from '../../../kit/text/concepts.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
+import { CLIENT_EVENTS } from '../../../systems/store/client-events.ts';
+import { NO_STORE } from '../../../systems/store/projections/store.ts';
+import { RESTART_LABELS, SURVIVALS } from '../../../systems/store/world.ts';
 import { clientWrites, type OrdersState, projectOrders } from './projection.ts';
 import { narrate } from './story.ts';
 import { IDLE_MS, type OrdersAction, type OrdersEvent, OrdersWorld } from './world.ts';

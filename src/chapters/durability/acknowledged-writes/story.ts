@@ -1,12 +1,12 @@
 // The steps of the acknowledged-writes figure.
 
-import type { Caption } from '../../../kit/play/caption.ts';
-import { DURABLE, LOST, VOLATILE } from '../../../kit/play/concepts.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { capitalize, listText } from '../../../kit/ui/format.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
+import { DURABLE, LOST, VOLATILE } from '../../../kit/text/concepts.ts';
+import { capitalize, listText } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import { numbered } from '../../../kit/ui/numbered.ts';
-import type { StoreState, WriteState } from '../../../kit/worlds/projections/store.ts';
+import type { StoreState, WriteState } from '../../../systems/store/projections/store.ts';
 import {
   clientWrites,
   isRejected,

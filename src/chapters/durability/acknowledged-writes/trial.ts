@@ -1,13 +1,13 @@
 // The trial of the sync modes. It compares each response with the state of the disk, and each
 // recovered store with the store's model. No guarantee holds once the disk has lied.
 
-import type { Failure, Finding, Trial } from '../../../kit/code/trial.ts';
 import type { Random } from '../../../kit/engine.ts';
 import type { Run } from '../../../kit/play/history.ts';
-import { capitalize } from '../../../kit/ui/format.ts';
-import type { StoreState, WriteState } from '../../../kit/worlds/projections/store.ts';
-import { longestPrefix } from '../../../kit/worlds/store/expected.ts';
-import { SURVIVALS } from '../../../kit/worlds/store/world.ts';
+import type { Failure, Finding, Trial } from '../../../kit/play/trial.ts';
+import { capitalize } from '../../../kit/text/format.ts';
+import { longestPrefix } from '../../../systems/store/expected.ts';
+import type { StoreState, WriteState } from '../../../systems/store/projections/store.ts';
+import { SURVIVALS } from '../../../systems/store/world.ts';
 import { clientWrites, type OrdersState, projectOrders, recordOf } from './projection.ts';
 import { acknowledgedWrites, SYNCS } from './scenario.ts';
 import { namesOf, partsOf } from './story.ts';

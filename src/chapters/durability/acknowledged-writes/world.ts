@@ -16,7 +16,7 @@ import {
   type StoreFigureEvent,
   type StoreWorld,
   type Survival,
-} from '../../../kit/worlds/store/world.ts';
+} from '../../../systems/store/world.ts';
 
 /** The limit on unsynced bytes with sync 'normal'. The engine's default is 1 MiB. */
 export const SYNC_EVERY_BYTES = 512;

@@ -1,11 +1,11 @@
 <script lang="ts">
 // Exercise: lose a synced file because its directory entry was never synced.
 import type { Snippet } from 'svelte';
-import Disk from '../../../kit/draw/Disk.svelte';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
 import { cutAndRestart } from '../../../kit/play/crash.ts';
-import { losesSynced, SOLUTION } from '../../../kit/worlds/disk/check.ts';
-import { emptyDisk } from '../../../kit/worlds/disk/scenario.ts';
+import { losesSynced, SOLUTION } from '../../../systems/disk/check.ts';
+import Disk from '../../../systems/disk/draw/Disk.svelte';
+import { emptyDisk } from '../../../systems/disk/scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>

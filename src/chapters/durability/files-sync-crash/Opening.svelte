@@ -1,10 +1,10 @@
 <script lang="ts">
 // The chapter's opening figure: the disk with three buttons, where one press shows a whole crash.
 
-import Disk from '../../../kit/draw/Disk.svelte';
 import { cutAndRestart } from '../../../kit/play/crash.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
-import { disk } from '../../../kit/worlds/disk/scenario.ts';
+import Disk from '../../../systems/disk/draw/Disk.svelte';
+import { disk } from '../../../systems/disk/scenario.ts';
 
 const player = new Player(disk);
 const crash = {

@@ -1,6 +1,6 @@
 // The code that the steps of the opening figure are about, which is that of the simulated disk.
 
-import { type Breakpoints, labeled } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled } from '../../../kit/play/breakpoint.ts';
 
 const DISK = 'engine/env/simulated/files-faulty.ts';
 const CRASH = 'engine/env/simulated/crash.ts';

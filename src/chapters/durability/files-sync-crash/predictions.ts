@@ -3,7 +3,7 @@
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import { disk } from '../../../kit/worlds/disk/scenario.ts';
+import { disk } from '../../../systems/disk/scenario.ts';
 
 export const CUT = { do: 'cut' } as const;
 export const RESTART = { do: 'restart', luck: 'any' } as const;

@@ -1,9 +1,10 @@
 <script lang="ts">
 // The drawing of the group commit figure: two stores, each with a queue, a page cache and a disk.
-import SyncLane from '../../../kit/draw/SyncLane.svelte';
+
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { cssPercent } from '../../../kit/ui/format.ts';
-import { SYNC_TICKS } from '../../../kit/worlds/store/timed-store.ts';
+import { cssPercent } from '../../../kit/text/format.ts';
+import SyncLane from '../../../systems/store/draw/SyncLane.svelte';
+import { SYNC_TICKS } from '../../../systems/store/timed-store.ts';
 import { P99_TICKS_MAX, SYNCS_MAX } from './check.ts';
 import { CACHE_X, gridOf, logOf, pendingOf } from './layout.ts';
 import { longestWait, syncsDone } from './projection.ts';

@@ -1,6 +1,6 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, labeled } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled } from '../../../kit/play/breakpoint.ts';
 
 const path = 'engine/api/local/write-queue.ts';
 

@@ -8,7 +8,7 @@ import {
   type Tile,
   TRAVEL_TICKS,
   tripFrom,
-} from '../../../kit/draw/sync-lane.ts';
+} from '../../../systems/store/draw/sync-lane.ts';
 import { type LaneState, NOT_YET, sizeOf, waitingCount } from './projection.ts';
 
 export const CACHE_X = 34;

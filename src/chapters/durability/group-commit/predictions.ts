@@ -3,7 +3,7 @@
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import { SYNC_TICKS } from '../../../kit/worlds/store/timed-store.ts';
+import { SYNC_TICKS } from '../../../systems/store/timed-store.ts';
 import { longestWait } from './projection.ts';
 import { groupCommit, LOADS, loadUnder } from './scenario.ts';
 import { GROUPED } from './world.ts';

@@ -1,11 +1,11 @@
 // The scenario of the group commit figure: clients, two stores and their slow disks in virtual time.
 
 import { boolean, integer, optional } from '../../../kit/play/action-schema.ts';
-import { DURABLE } from '../../../kit/play/concepts.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { SYNC_TICKS } from '../../../kit/worlds/store/timed-store.ts';
+import { DURABLE } from '../../../kit/text/concepts.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { sentence } from '../../../kit/text/sentence.ts';
+import { SYNC_TICKS } from '../../../systems/store/timed-store.ts';
 import { type GroupState, NO_GROUPS, projectGroups } from './projection.ts';
 import { LANE_NAMES, narrate, progressIn } from './story.ts';
 import {

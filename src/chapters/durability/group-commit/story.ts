@@ -2,7 +2,7 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
 import {
   acknowledgedCount,
   type GroupState,

@@ -16,10 +16,10 @@
 // 3. Within one tick, a sync completes first, then clients arrive, and then a group is committed.
 // 4. A power cut loses all unsynced data, which is the worst case. Each store then recovers.
 
-import { TRAVEL_TICKS } from '../../../kit/draw/sync-lane.ts';
 import { type EngineEvent, Random } from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
-import { NEVER, TimedStore } from '../../../kit/worlds/store/timed-store.ts';
+import { TRAVEL_TICKS } from '../../../systems/store/draw/sync-lane.ts';
+import { NEVER, TimedStore } from '../../../systems/store/timed-store.ts';
 
 /** The lane of the store that follows the rules. */
 export const GROUPED = 1;

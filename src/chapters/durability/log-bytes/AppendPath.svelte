@@ -1,12 +1,12 @@
 <script lang="ts">
 // The client, the store and the page cache, and the record and the reply that travel between them.
 import Laptop from '../../../kit/draw/Laptop.svelte';
-import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { ramp } from '../../../kit/draw/ramp.ts';
 import { type Trip, travel } from '../../../kit/draw/travel.svelte.ts';
-import { short, visible } from '../../../kit/worlds/lsm/words.ts';
-import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
+import { short, visible } from '../../../systems/store/lsm/words.ts';
+import type { ClientOperation } from '../../../systems/store/world.ts';
 import { AT, DURABLE_AT, placeAt } from './journey.ts';
 import type { Append } from './projection.ts';
 import RecordBlock from './RecordBlock.svelte';

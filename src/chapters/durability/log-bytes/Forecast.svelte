@@ -1,7 +1,7 @@
 <script lang="ts">
 // One line that states what a power cut would leave at this moment of an append.
 import type { History } from '../../../kit/play/history.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
 import { AT, forecast, placeAt } from './journey.ts';
 import { keptText } from './outcome.ts';
 import type { Append } from './projection.ts';

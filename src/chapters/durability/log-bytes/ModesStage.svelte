@@ -1,8 +1,9 @@
 <script lang="ts">
 // The Modes tab of the log figure: the records that each recovery mode uses, and its result.
-import Card from '../../../kit/draw/lsm/Card.svelte';
+
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { listText } from '../../../kit/ui/format.ts';
+import { listText } from '../../../kit/text/format.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
 import {
   FATE_CONCEPTS,
   FATE_LABELS,

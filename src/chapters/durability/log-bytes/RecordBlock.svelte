@@ -2,8 +2,8 @@
 // A record on its way to the disk, reduced to its length, its checksum and its entry. The checksum
 // is drawn as its 32 bits.
 import { range } from 'd3';
-import Card from '../../../kit/draw/lsm/Card.svelte';
 import { RecordFrame } from '../../../kit/engine.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
 import type { Append } from './projection.ts';
 import { runningChecksum } from './record-view.ts';
 

@@ -4,10 +4,10 @@
 import type { Snippet } from 'svelte';
 import { followAction } from '../../../kit/draw/follow-action.ts';
 import Log from '../../../kit/draw/Log.svelte';
-import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
-import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
+import type { ClientOperation } from '../../../systems/store/world.ts';
 import AppendPath from './AppendPath.svelte';
 import { AT } from './journey.ts';
 import {

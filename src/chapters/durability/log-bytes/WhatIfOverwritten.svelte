@@ -1,8 +1,9 @@
 <script lang="ts">
 // One power cut through two designs. Its line continues to the slider.
-import Card from '../../../kit/draw/lsm/Card.svelte';
+
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
+import Card from '../../../systems/store/draw/map/Card.svelte';
 import { AFTER, BEFORE, RUNS } from './what-if.ts';
 
 type Found = (typeof RUNS)[number]['appended'];

@@ -1,6 +1,6 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, checksum, labeled } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, checksum, labeled } from '../../../kit/play/breakpoint.ts';
 
 const READER = 'engine/lsm/wal/reader.ts';
 const FRAME = { path: 'engine/lsm/wal/writer.ts', symbol: 'LogWriter.#frame' };

@@ -1,9 +1,9 @@
 // Recovery outcomes derived from the figure's state, for its drawings and sentences.
 
 import { RecordFrame } from '../../../kit/engine.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { visible } from '../../../kit/worlds/lsm/words.ts';
-import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { visible } from '../../../systems/store/lsm/words.ts';
+import type { ClientOperation } from '../../../systems/store/world.ts';
 import type { LogState, RecoveryState, WrittenRecord } from './projection.ts';
 
 /**

@@ -12,7 +12,7 @@ import {
   type Recorded,
   type RecoveryMode,
 } from '../../../kit/engine.ts';
-import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
+import type { ClientOperation } from '../../../systems/store/world.ts';
 import { type LogEvent, type LogFigureEvent, MODES, WRITES } from './world.ts';
 
 export type LogChange = Extract<LogFigureEvent, { type: 'log.change' }>;

@@ -2,10 +2,10 @@
 
 import { equalBytes } from '../../../kit/engine.ts';
 import { anyText, integer, oneOf } from '../../../kit/play/action-schema.ts';
-import type { CaptionSource } from '../../../kit/play/caption.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import type { CaptionSource } from '../../../kit/text/caption.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import { entriesText, keptWrites, writeText } from './outcome.ts';
 import {
   EMPTY_LOG,

@@ -3,12 +3,12 @@
 import { asciiOf } from '../../../kit/draw/hex-grid.ts';
 import { type Recorded, RecordFrame } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
 import { fullCaption } from '../../../kit/play/full.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
+import { DURABLE, VOLATILE } from '../../../kit/text/concepts.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import { keptText, keptWrites, witnessOf, writeText } from './outcome.ts';
 import { type LogBytesState, type LogState, type RecoveryState, recoveryOf } from './projection.ts';
 import {

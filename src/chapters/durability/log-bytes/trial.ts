@@ -5,11 +5,11 @@
 // 2. The prefix includes the last intact record, or else the store refuses to open.
 // 3. The store opens if the log was only truncated, or damaged no earlier than its last record.
 
-import type { Failure, Finding, Trial } from '../../../kit/code/trial.ts';
 import { type Random, RecordFrame } from '../../../kit/engine.ts';
 import { type Run, run, scriptOf } from '../../../kit/play/history.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { expectedAfter, longestPrefix } from '../../../kit/worlds/store/expected.ts';
+import type { Failure, Finding, Trial } from '../../../kit/play/trial.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { expectedAfter, longestPrefix } from '../../../systems/store/expected.ts';
 import { entriesText, isDamaged, replayedDamage } from './outcome.ts';
 import {
   EMPTY_LOG,

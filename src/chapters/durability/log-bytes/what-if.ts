@@ -3,8 +3,8 @@
 
 import { MemoryFiles, Store, text, utf8 } from '../../../kit/engine.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { logBytesOf, withLog } from '../../../kit/what-if/log.ts';
-import { readText, toBatch } from '../../../kit/worlds/store/world.ts';
+import { logBytesOf, withLog } from '../../../systems/store/what-if.ts';
+import { readText, toBatch } from '../../../systems/store/world.ts';
 
 export const BEFORE = { order: 'none', stock: '2000' };
 export const AFTER = { order: 'paid', stock: '1999' };

@@ -24,7 +24,7 @@ import {
   tracedFiles,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import { type ClientOperation, toBatch } from '../../../kit/worlds/store/world.ts';
+import { type ClientOperation, toBatch } from '../../../systems/store/world.ts';
 
 /** The script's writes. Each is a separate batch and therefore a separate record. */
 export const WRITES: readonly ClientOperation[] = [

@@ -1,9 +1,10 @@
 <script lang="ts">
 // The flush figure, in which the power can fail between the table, the manifest edit and the
 // deletion of the log.
-import StoreMap from '../../../kit/draw/lsm/StoreMap.svelte';
+
 import { cutAndRestart } from '../../../kit/play/crash.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
+import StoreMap from '../../../systems/store/draw/map/StoreMap.svelte';
 import { flushCrash } from './flush-scenario.ts';
 </script>
 

@@ -2,8 +2,6 @@
 // The drawing of the recovery figures: memory, the records that are not synced, and the disk. A
 // press on a record tears it. `--record-width` and `--card-height` set the size of the cards.
 import Log from '../../../kit/draw/Log.svelte';
-import Card from '../../../kit/draw/lsm/Card.svelte';
-import Replay from '../../../kit/draw/lsm/Replay.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { ramp } from '../../../kit/draw/ramp.ts';
 import Table from '../../../kit/draw/Table.svelte';
@@ -11,7 +9,9 @@ import { travel } from '../../../kit/draw/travel.svelte.ts';
 import Unsynced from '../../../kit/draw/Unsynced.svelte';
 import { tablesText } from '../../../kit/events/store.ts';
 import { rovingStop } from '../../../kit/ui/roving-stop.ts';
-import { risingAt } from '../../../kit/worlds/store/replay.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
+import Replay from '../../../systems/store/draw/map/Replay.svelte';
+import { risingAt } from '../../../systems/store/replay.ts';
 import { type CrashPlayer, tear } from './commands.ts';
 import { type DrawnRecord, logsOf, recordsOf, tablesOf } from './files.ts';
 

@@ -2,9 +2,9 @@
 // A log with a gap, and the balance that recovery makes of it.
 
 import Log from '../../../kit/draw/Log.svelte';
-import Card from '../../../kit/draw/lsm/Card.svelte';
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
+import Card from '../../../systems/store/draw/map/Card.svelte';
 import { PAYMENTS, RUNS } from './what-if.ts';
 
 const dollars = (amount: number) => `${amount < 0 ? '−' : ''}$${Math.abs(amount)}`;

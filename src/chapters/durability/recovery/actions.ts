@@ -9,11 +9,7 @@ import {
   oneOf,
   optional,
 } from '../../../kit/play/action-schema.ts';
-import {
-  type ClientOperation,
-  RESTART_LABELS,
-  SURVIVALS,
-} from '../../../kit/worlds/store/world.ts';
+import { type ClientOperation, RESTART_LABELS, SURVIVALS } from '../../../systems/store/world.ts';
 import type { CrashAction } from './world.ts';
 
 const OPERATIONS_MAX = 20;

@@ -1,7 +1,7 @@
 // The code behind the steps of the crash figure.
 
-import { type Breakpoints, labeled } from '../../../kit/code/breakpoint.ts';
-import store from '../../../kit/events/breakpoints/store.ts';
+import { type Breakpoints, labeled } from '../../../kit/play/breakpoint.ts';
+import store from '../../../systems/store/common-breakpoints.ts';
 
 export default {
   replay: {

@@ -2,8 +2,8 @@
 
 import { actionsAt, run, scriptOf } from '../../../kit/play/history.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import type { LsmAction, LsmEvent } from '../../../kit/worlds/lsm/world.ts';
-import type { Survival } from '../../../kit/worlds/store/world.ts';
+import type { LsmAction, LsmEvent } from '../../../systems/store/lsm/world.ts';
+import type { Survival } from '../../../systems/store/world.ts';
 import { flushCrash } from './flush-scenario.ts';
 import { CUT, crashAnywhere, recoverySteps, TORN } from './scenario.ts';
 import type { CrashAction } from './world.ts';

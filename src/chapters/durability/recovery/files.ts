@@ -1,9 +1,13 @@
 // The files of the recovery figures as they are drawn: each log's records, and each table's entries.
 
 import { describeLog, FileHeader, tableName, WAL_FORMAT, walName } from '../../../kit/engine.ts';
-import { bytesOf, type FileState } from '../../../kit/worlds/projections/files.ts';
-import type { LogState, RecordState, WriteState } from '../../../kit/worlds/projections/store.ts';
-import type { Row } from '../../../kit/worlds/store/tables.ts';
+import { bytesOf, type FileState } from '../../../systems/disk/projection.ts';
+import type {
+  LogState,
+  RecordState,
+  WriteState,
+} from '../../../systems/store/projections/store.ts';
+import type { Row } from '../../../systems/store/tables.ts';
 import type { CrashState } from './projection.ts';
 
 export interface DrawnRecord {

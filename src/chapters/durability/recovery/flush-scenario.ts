@@ -1,6 +1,6 @@
 // The scenario of the flush figure: the storage lab's store, with three writes and one flush.
 
-import { type LsmScenario, storageLab } from '../../../kit/worlds/lsm/scenario.ts';
+import { type LsmScenario, storageLab } from '../../../systems/store/lsm/scenario.ts';
 
 export const flushCrash: LsmScenario = {
   ...storageLab,

@@ -6,9 +6,9 @@ import {
   projectStore,
   type StoreState,
   type WriteState,
-} from '../../../kit/worlds/projections/store.ts';
-import type { Row } from '../../../kit/worlds/store/tables.ts';
-import type { StoreFigureEvent } from '../../../kit/worlds/store/world.ts';
+} from '../../../systems/store/projections/store.ts';
+import type { Row } from '../../../systems/store/tables.ts';
+import type { StoreFigureEvent } from '../../../systems/store/world.ts';
 import type { CrashEvent } from './world.ts';
 
 export interface CrashState {

@@ -1,11 +1,11 @@
 // The two scenarios of the recovery figures: a run that can crash at any event, and a single
 // recovery shown step by step.
 
-import { DURABLE } from '../../../kit/play/concepts.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
-import { CLIENT_EVENTS } from '../../../kit/worlds/store/client-events.ts';
-import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
+import { DURABLE } from '../../../kit/text/concepts.ts';
+import { sentence } from '../../../kit/text/sentence.ts';
+import { CLIENT_EVENTS } from '../../../systems/store/client-events.ts';
+import type { ClientOperation } from '../../../systems/store/world.ts';
 import { ACTIONS } from './actions.ts';
 import { type CrashState, NO_CRASH, projectCrash } from './projection.ts';
 import { narrate } from './story.ts';

@@ -1,13 +1,13 @@
 // The steps of the recovery figures.
 
 import { tablesText } from '../../../kit/events/store.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import { DURABLE, VOLATILE } from '../../../kit/play/concepts.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { listText, plural } from '../../../kit/ui/format.ts';
-import { paced } from '../../../kit/worlds/store/paced.ts';
-import { replayStep } from '../../../kit/worlds/store/replay.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
+import { DURABLE, VOLATILE } from '../../../kit/text/concepts.ts';
+import { listText, plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
+import { paced } from '../../../systems/store/paced.ts';
+import { replayStep } from '../../../systems/store/replay.ts';
 import { operationsText } from './actions.ts';
 import { recordsOf } from './files.ts';
 import { type CrashState, livingWrites, promisedCount } from './projection.ts';

@@ -2,8 +2,8 @@
 
 import { MemoryFiles, type RecoveryMode, Store } from '../../../kit/engine.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { logBytesOf, withLog } from '../../../kit/what-if/log.ts';
-import { readText, toBatch } from '../../../kit/worlds/store/world.ts';
+import { logBytesOf, withLog } from '../../../systems/store/what-if.ts';
+import { readText, toBatch } from '../../../systems/store/world.ts';
 
 const SECTOR_BYTES = 512;
 /** Each record is a little over two sectors long, so this sector is inside the second record. */

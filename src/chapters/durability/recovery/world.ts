@@ -1,7 +1,7 @@
 // The world of the recovery figures: a store, a client and a disk that can tear a chosen record.
 //
 //     disk     opens the store, on a disk that may lie about its syncs
-//     ...      the writes, flushes, power cuts and restarts of src/kit/worlds/store/world.ts
+//     ...      the writes, flushes, power cuts and restarts of src/systems/store/world.ts
 //
 // The client pads each value with spaces, so that its record covers a sector that no other record
 // shares. The events omit that padding.
@@ -17,7 +17,7 @@ import {
   type StoreAction,
   type StoreFigureEvent,
   type StoreWorld,
-} from '../../../kit/worlds/store/world.ts';
+} from '../../../systems/store/world.ts';
 
 /** With `survive: 'torn'`, only the record of the write with ID `tears` is torn, or else the last. */
 export type Restart = Omit<Extract<StoreAction, { do: 'restart' }>, 'policy'> & {

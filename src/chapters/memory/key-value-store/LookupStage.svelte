@@ -1,16 +1,17 @@
 <script lang="ts">
 // The drawing of the hash table. A key travels from the client through the hash function to its
 // bucket, and the value returns.
-import BucketBins from '../../../kit/draw/BucketBins.svelte';
+
 import Laptop from '../../../kit/draw/Laptop.svelte';
-import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import Probe from '../../../kit/draw/Probe.svelte';
 import { ramp } from '../../../kit/draw/ramp.ts';
 import { travel } from '../../../kit/draw/travel.svelte.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { bitsOf, bitText, currentKey, hashCount } from '../../../kit/worlds/projections/hash.ts';
+import { plural } from '../../../kit/text/format.ts';
+import BucketBins from '../../../systems/store/draw/BucketBins.svelte';
+import Card from '../../../systems/store/draw/map/Card.svelte';
+import { bitsOf, bitText, currentKey, hashCount } from '../../../systems/store/projections/hash.ts';
 import type { KeyPlace } from './projection.ts';
 import type { hashTable } from './scenario.ts';
 

@@ -1,6 +1,6 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, labeled, plain } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled, plain } from '../../../kit/play/breakpoint.ts';
 
 const path = 'engine/teaching/hash/hash-table.ts';
 const at = (method: string, line: string) => ({ path, symbol: `HashTable.${method}`, line });

@@ -2,7 +2,7 @@
 
 import { HashTable, utf8 } from '../../../kit/engine.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import { hashTable } from './scenario.ts';
 
 /** Four puts, of the values that the figure opens with, fill the table. The fifth resizes it. */

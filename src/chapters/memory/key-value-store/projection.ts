@@ -7,7 +7,7 @@ import {
   type HashState,
   isHashEvent,
   projectHash,
-} from '../../../kit/worlds/projections/hash.ts';
+} from '../../../systems/store/projections/hash.ts';
 import { BUCKETS, type HashFigureEvent, requestOf } from './world.ts';
 
 /** Where a call's key is waiting. */

@@ -3,7 +3,7 @@
 import type { Recorded } from '../../../kit/engine.ts';
 import { matching } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { hashCount } from '../../../kit/worlds/projections/hash.ts';
+import { hashCount } from '../../../systems/store/projections/hash.ts';
 import { EMPTY, type HashFigureState, project } from './projection.ts';
 import { events, narrate } from './story.ts';
 import { BUCKETS, callText, type HashAction, type HashFigureEvent, HashWorld } from './world.ts';

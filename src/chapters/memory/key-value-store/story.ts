@@ -2,14 +2,14 @@
 
 import { type Recorded, text } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
-import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
-import { LOST, VOLATILE } from '../../../kit/play/concepts.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { visible } from '../../../kit/worlds/lsm/words.ts';
-import { bitsOf, bitText, hashCount } from '../../../kit/worlds/projections/hash.ts';
-import { paced } from '../../../kit/worlds/store/paced.ts';
+import type { Caption, CaptionPart } from '../../../kit/text/caption.ts';
+import { LOST, VOLATILE } from '../../../kit/text/concepts.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
+import { visible } from '../../../systems/store/lsm/words.ts';
+import { paced } from '../../../systems/store/paced.ts';
+import { bitsOf, bitText, hashCount } from '../../../systems/store/projections/hash.ts';
 import type { HashFigureState } from './projection.ts';
 import type { ClientEvent, HashAction, HashFigureEvent } from './world.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
 // A large structure drawn as a strip, with its entries from left to right in iteration order.
-import { cssPercent } from '../../../kit/ui/format.ts';
+import { cssPercent } from '../../../kit/text/format.ts';
 import { isInRange, NAMES, RANGE, type Side } from './keys.ts';
 import type { LargeScan } from './large-scan.ts';
 

@@ -2,13 +2,13 @@
 // The two structures of the order figure. The keys of the requested range stand out, and a probe
 // visits and marks every entry that a structure has to check.
 import type { Snippet } from 'svelte';
-import BucketBins from '../../../kit/draw/BucketBins.svelte';
-import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import Probe from '../../../kit/draw/Probe.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { grouped } from '../../../kit/ui/format.ts';
-import { currentKey } from '../../../kit/worlds/projections/hash.ts';
+import { grouped } from '../../../kit/text/format.ts';
+import BucketBins from '../../../systems/store/draw/BucketBins.svelte';
+import Card from '../../../systems/store/draw/map/Card.svelte';
+import { currentKey } from '../../../systems/store/projections/hash.ts';
 import { isInRange, type Side } from './keys.ts';
 import LargeStrip from './LargeStrip.svelte';
 import { checkedIn } from './projection.ts';

@@ -1,6 +1,6 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, plain } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, plain } from '../../../kit/play/breakpoint.ts';
 
 const path = 'engine/teaching/order/range-scan.ts';
 const BOUNDS = [plain('start'), plain('end')];

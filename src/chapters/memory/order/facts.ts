@@ -2,7 +2,7 @@
 
 import { HashTable, KIND_PUT, Memtable, pathOf, SEQUENCE_MAX, utf8 } from '../../../kit/engine.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 
 /** Measures the cost of a get in both structures, with `count` keys. */
 function costsOf(count: number) {

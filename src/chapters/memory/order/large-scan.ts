@@ -1,7 +1,6 @@
 // The figure's range scan on structures that are too large to draw key by key. Both structures get
 // the figure's names and many more keys outside the range, so the result stays the same.
 
-import { isWatched } from '../../../kit/code/watch.ts';
 import {
   HashTable,
   KIND_PUT,
@@ -13,6 +12,7 @@ import {
   text,
   utf8,
 } from '../../../kit/engine.ts';
+import { isWatched } from '../../../tools/code/watch.ts';
 import { isInRange, NAMES, RANGE, SEED, type Side } from './keys.ts';
 
 export const SIZES = [1_000, 10_000] as const;

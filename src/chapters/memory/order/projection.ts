@@ -7,7 +7,7 @@ import {
   type HashState,
   isHashEvent,
   projectHash,
-} from '../../../kit/worlds/projections/hash.ts';
+} from '../../../systems/store/projections/hash.ts';
 import { compareKeys, type Range, type Side } from './keys.ts';
 import type { LargeScan } from './large-scan.ts';
 import { BUCKETS, type OrderEvent } from './world.ts';

@@ -3,7 +3,7 @@
 
 import { matching, oneOf } from '../../../kit/play/action-schema.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import { NAMES, RANGE, SEED } from './keys.ts';
 import { SIZES } from './large-scan.ts';
 import { NO_ORDER, type OrderState, projectOrder } from './projection.ts';

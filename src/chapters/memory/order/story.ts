@@ -2,11 +2,11 @@
 
 import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
-import type { CaptionPart } from '../../../kit/play/caption.ts';
-import { code, keyCode, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped, plural } from '../../../kit/ui/format.ts';
-import { paced } from '../../../kit/worlds/store/paced.ts';
+import type { CaptionPart } from '../../../kit/text/caption.ts';
+import { grouped, plural } from '../../../kit/text/format.ts';
+import { code, keyCode, sentence } from '../../../kit/text/sentence.ts';
+import { paced } from '../../../systems/store/paced.ts';
 import { RANGE, type Side } from './keys.ts';
 import { checkedIn, type OrderState } from './projection.ts';
 import type { ClientEvent, OrderAction, OrderEvent } from './world.ts';

@@ -3,10 +3,10 @@
 
 import { compareBytes, utf8 } from '../../../kit/engine.ts';
 import { oneOf } from '../../../kit/play/action-schema.ts';
-import { GLANCE_MS } from '../../../kit/play/caption.ts';
 import { type Context, defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { GLANCE_MS } from '../../../kit/text/caption.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 
 /** The arguments of `compareBytes` that its ports were also run on, written as `a:b`. */
 export const PAIRS = ['crab:crow', 'crab:crabs'] as const;

@@ -2,12 +2,12 @@
 // Draws the latest statement, the replicas, the archive and the restored copy, from top to bottom.
 import type { Snippet } from 'svelte';
 import { foldLabels } from '../../../kit/draw/fold-labels.ts';
-import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import Server from '../../../kit/draw/Server.svelte';
-import Statement from '../../../kit/draw/sql/Statement.svelte';
 import { travel } from '../../../kit/draw/travel.svelte.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
+import Statement from '../../../systems/sql/draw/Statement.svelte';
+import Card from '../../../systems/store/draw/map/Card.svelte';
 import Archive from './Archive.svelte';
 import { SERVERS } from './cluster.ts';
 import type { Order } from './days.ts';

@@ -8,7 +8,7 @@ await prepare(repair);
 <script lang="ts">
 // Exercise: choose the point of a restore and the rows to copy back, so that no valid change is lost.
 import type { Snippet } from 'svelte';
-import { hueOf } from '../../../kit/draw/lsm/layout.ts';
+import { hueOf } from '../../../systems/store/draw/map/layout.ts';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import { withChecked } from '../../../kit/ui/checkboxes.ts';
 import { checkRepair } from './check.ts';

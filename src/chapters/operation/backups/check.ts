@@ -2,8 +2,8 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import { bare } from '../../../kit/worlds/sql/events.ts';
-import { Trial } from '../../../kit/worlds/sql/trial.ts';
+import { bare } from '../../../systems/sql/events.ts';
+import { Trial } from '../../../systems/sql/trial.ts';
 import { BUSY_DAY, CREATE_ORDERS, insert, type Order } from './days.ts';
 import { changedIds, type ShopView, statusIn } from './view.ts';
 

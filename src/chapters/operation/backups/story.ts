@@ -2,8 +2,8 @@
 
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { capitalize, plural } from '../../../kit/ui/format.ts';
-import { ordersText } from '../../../kit/worlds/sql/shop.ts';
+import { capitalize, plural } from '../../../kit/text/format.ts';
+import { ordersText } from '../../../systems/sql/shop.ts';
 import { type ArchiveEntry, lostFrom, placedIds, type ShopView } from './view.ts';
 import type { ShopAction, ShopEvent } from './world.ts';
 

@@ -21,9 +21,9 @@ import {
   Store,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import { bare } from '../../../kit/worlds/sql/events.ts';
-import { literalsOf } from '../../../kit/worlds/sql/request-events.ts';
-import { storedTable } from '../../../kit/worlds/sql/stored.ts';
+import { bare } from '../../../systems/sql/events.ts';
+import { literalsOf } from '../../../systems/sql/request-events.ts';
+import { storedTable } from '../../../systems/sql/stored.ts';
 import { Cluster, SERVERS } from './cluster.ts';
 import {
   BACKUP_TIME,

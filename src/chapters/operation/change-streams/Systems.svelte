@@ -1,13 +1,13 @@
 <script lang="ts">
 // Draws the systems that hold the prices, and the processes that write to them.
 import Log from '../../../kit/draw/Log.svelte';
-import Card from '../../../kit/draw/lsm/Card.svelte';
 import Server from '../../../kit/draw/Server.svelte';
 import Table from '../../../kit/draw/Table.svelte';
 import { travel } from '../../../kit/draw/travel.svelte.ts';
 import { FIRST_CLIENT } from '../../../kit/engine.ts';
 import type { AnyPlayer } from '../../../kit/play/player.svelte.ts';
 import { settingsOf } from '../../../kit/play/settings.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
 import { flightsAt } from './flights.ts';
 import type { TrialAction } from './scenario.ts';
 import { emailsOf, isFault } from './trials.ts';

@@ -1,6 +1,6 @@
 // The code behind the steps of the dual write figure.
 
-import { type Breakpoints, labeled, plain } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled, plain } from '../../../kit/play/breakpoint.ts';
 
 const path = 'src/chapters/operation/change-streams/world.ts';
 const PRICE = plain('price', 'priceText(price)');

@@ -3,7 +3,7 @@
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
 import { faultIn } from './trials.ts';
 import { type Design, type SyncEvent, type SyncView, staleIn } from './world.ts';
 

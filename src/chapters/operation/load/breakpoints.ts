@@ -1,6 +1,6 @@
 // The code behind the steps of the load figure.
 
-import { type Breakpoints, labeled, plain } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled, plain } from '../../../kit/play/breakpoint.ts';
 
 const ARRIVE = { path: 'src/chapters/operation/load/requests.ts', symbol: 'Requests.#arrive' };
 const ADMIT = { ...ARRIVE, symbol: 'Requests.#admit' };

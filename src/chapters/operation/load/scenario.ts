@@ -5,7 +5,7 @@ import type { Descriptions } from '../../../kit/events/description.ts';
 import { oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { type Context, defineScenario, type Scenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped, plural } from '../../../kit/ui/format.ts';
+import { grouped, plural } from '../../../kit/text/format.ts';
 import {
   type Answer,
   BURST_MS,

@@ -3,8 +3,8 @@
 // the second during a sync.
 import Server from '../../../kit/draw/Server.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
 import Icon from '../../../kit/ui/Icon.svelte';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { COORDINATORS } from './events.ts';
 import { isLive, type PlacedCopy } from './projection.ts';
 import type { onePut } from './scenario.ts';

@@ -3,7 +3,7 @@
 // injects a worst-case failure.
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
-import { msText } from '../../../kit/worlds/time.ts';
+import { msText } from '../../../kit/text/time.ts';
 import { isAnsweredInTime, PLACES } from './ack-check.ts';
 import type { Phase } from './events.ts';
 import { FIRST_KEY, whenToAnswer } from './scenario.ts';

@@ -3,7 +3,7 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import { msText } from '../../../kit/worlds/time.ts';
+import { msText } from '../../../kit/text/time.ts';
 import type { Phase, PutEvent } from './events.ts';
 import type { PutState } from './projection.ts';
 import type { PutAction } from './world.ts';

@@ -1,7 +1,7 @@
 // The code that a put passes through, from the client to a compacted table, by phase.
 
-import { type Breakpoints, labeled, server } from '../../../kit/code/breakpoint.ts';
-import raft, { ELECTED } from '../../../kit/events/breakpoints/raft.ts';
+import { type Breakpoints, labeled, server } from '../../../kit/play/breakpoint.ts';
+import raft, { ELECTED } from '../../../systems/raft/common-breakpoints.ts';
 
 const STORAGE = 'engine/distributed/storage/storage-server.ts';
 

@@ -2,8 +2,8 @@
 // the rows, and then updates random ones at the example shop's rate, each in its own transaction.
 
 import { databaseWorld, FIRST_CLIENT, Random, type WorldEvent } from '../../../kit/engine.ts';
-import { KEY_BYTES, LARGE, shuffled } from '../../../kit/worlds/store/large.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import { KEY_BYTES, LARGE, shuffled } from '../../../systems/store/large.ts';
 
 export const UPDATES = 100_000;
 const WRITES_PER_SECOND = 5000;

@@ -1,10 +1,10 @@
 // The narration of a fault, of the recovery, and of the read that shows what has become of the put.
 
-import { LOST } from '../../../kit/play/concepts.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { StepDrafts } from '../../../kit/play/steps.ts';
-import { letterOf, lettersText } from '../../../kit/worlds/nodes.ts';
-import { msText } from '../../../kit/worlds/time.ts';
+import { LOST } from '../../../kit/text/concepts.ts';
+import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
+import { msText } from '../../../kit/text/time.ts';
 import { COORDINATORS } from './events.ts';
 import { copyOn, hasMajority, isDiverged, isPutting, type PutState } from './projection.ts';
 import { type PutPassage, type Stage, stepsOf } from './stages.ts';

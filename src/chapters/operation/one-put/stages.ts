@@ -2,9 +2,9 @@
 // reader has crashed, and wherever another fault ends the action.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import { captionOf } from '../../../kit/play/caption.ts';
 import type { Passage, StepDraft } from '../../../kit/play/steps.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { captionOf } from '../../../kit/text/caption.ts';
+import { ms } from '../../../kit/text/time.ts';
 import type { PutEvent } from './events.ts';
 import type { PutState } from './projection.ts';
 import type { PutAction } from './world.ts';

@@ -1,11 +1,12 @@
 <script lang="ts">
 // Figure: a run that ends in a violation, with a button for each of the two conflicting events.
-import LogMap from '../../../kit/draw/logs/LogMap.svelte';
-import RaftCluster from '../../../kit/draw/RaftCluster.svelte';
-import { fullView } from '../../../kit/draw/raft/view.ts';
+
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import type { ClusterScenario } from '../../../kit/worlds/raft/scenario.ts';
+import LogMap from '../../../systems/raft/draw/logs/LogMap.svelte';
+import RaftCluster from '../../../systems/raft/draw/RaftCluster.svelte';
+import { fullView } from '../../../systems/raft/draw/view.ts';
+import type { ClusterScenario } from '../../../systems/raft/scenario.ts';
 
 let { player }: { player: PlayerOf<ClusterScenario> } = $props();
 

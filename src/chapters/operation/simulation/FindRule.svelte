@@ -4,12 +4,12 @@
 import { onMount, type Snippet } from 'svelte';
 import { historyOf } from '../../../kit/engine.ts';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
-import { figureOfLink } from '../../../kit/page/link-figure.ts';
 import { WorkerClient, type WorkerError } from '../../../kit/page/worker-client.ts';
 import { scriptOf } from '../../../kit/play/history.ts';
+import { figureOfLink } from '../../../kit/play/link-figure.ts';
 import { Player, type PlayerOf } from '../../../kit/play/player.svelte.ts';
 import SelectField from '../../../kit/ui/SelectField.svelte';
-import type { ClusterScenario } from '../../../kit/worlds/raft/scenario.ts';
+import type { ClusterScenario } from '../../../systems/raft/scenario.ts';
 import { bugScenario } from './bug-scenario.ts';
 import { BUGS, type Bug, RULES, type RuleId } from './bugs.ts';
 import FailingRun from './FailingRun.svelte';

@@ -4,7 +4,7 @@
 import { FIRST_CLIENT, TICKS_PER_MS } from '../../../kit/engine.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { settingsOf } from '../../../kit/play/settings.ts';
-import { isClient, letterOf } from '../../../kit/worlds/nodes.ts';
+import { isClient, letterOf } from '../../../kit/text/nodes.ts';
 import type { twins } from './scenario.ts';
 import { isElected, type Line, RUN_MS } from './twin-run.ts';
 

@@ -7,7 +7,7 @@ import {
   labeled,
   plain,
   server,
-} from '../../../kit/code/breakpoint.ts';
+} from '../../../kit/play/breakpoint.ts';
 
 const TIMEOUT = {
   path: 'engine/raft/core.ts',

@@ -1,7 +1,7 @@
 // The exercise's scenario, which stops at the first violation.
 
 import { drawSwarm, nameSent, TICKS_PER_MS } from '../../../kit/engine.ts';
-import { type ClusterScenario, clusterScenario } from '../../../kit/worlds/raft/scenario.ts';
+import { type ClusterScenario, clusterScenario } from '../../../systems/raft/scenario.ts';
 import { type MakeSwarm, SWARMS } from './search.ts';
 import { watchSymptoms } from './symptoms.ts';
 

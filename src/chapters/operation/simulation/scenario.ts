@@ -5,8 +5,8 @@ import type { Descriptions } from '../../../kit/events/description.ts';
 import { integer, listOf, optional } from '../../../kit/play/action-schema.ts';
 import { type Context, defineScenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import { msText } from '../../../kit/worlds/time.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import { msText } from '../../../kit/text/time.ts';
 import { type Clocks, divergentClocks, isElected, type Line, runInSteps } from './twin-run.ts';
 
 export interface TwinsAction {

@@ -15,7 +15,7 @@ import {
   type TimedRun,
   type Violation,
 } from '../../../kit/engine.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
 import { watchSymptoms } from './symptoms.ts';
 
 /** Creates a world on an engine, with or without a bug. */

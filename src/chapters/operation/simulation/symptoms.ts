@@ -5,8 +5,8 @@
 //     state-machine safety    two servers have applied different commands at the same log index
 
 import type { Violation, WorldEvent } from '../../../kit/engine.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
-import type { Watch } from '../../../kit/worlds/raft/world.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import type { Watch } from '../../../systems/raft/world.ts';
 
 /** An observation of a node, and the event that showed it. */
 interface Seen {

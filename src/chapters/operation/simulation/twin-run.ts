@@ -16,7 +16,7 @@ import {
   type WorldEvent,
 } from '../../../kit/engine.ts';
 import { describeEvent } from '../../../kit/events/describe.ts';
-import { captionText } from '../../../kit/play/caption.ts';
+import { captionText } from '../../../kit/text/caption.ts';
 
 const SERVERS = [1, 2, 3] as const;
 const SERVER_C = 3;

@@ -8,7 +8,7 @@ await prepare(decisions);
 
 <script lang="ts">
 import Figure from '../../../kit/ui/Figure.svelte';
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
 import DecisionGrid from './DecisionGrid.svelte';
 import { closest } from './products.ts';
 </script>

@@ -3,7 +3,7 @@
 
 import { type ActionButton, type Context, defineScenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { capitalize, listText } from '../../../kit/ui/format.ts';
+import { capitalize, listText } from '../../../kit/text/format.ts';
 import {
   type Choices,
   closest,

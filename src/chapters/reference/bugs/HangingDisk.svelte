@@ -1,6 +1,6 @@
 <script lang="ts">
 // Figure: a past bug in which a leader with a hung disk blocks its clients.
-import ClusterFigure from '../../../kit/draw/raft/ClusterFigure.svelte';
+import ClusterFigure from '../../../systems/raft/draw/RaftFigure.svelte';
 import { hangingDisk } from './hanging-disk.ts';
 </script>
 

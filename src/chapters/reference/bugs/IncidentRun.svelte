@@ -1,9 +1,10 @@
 <script lang="ts">
 // One run of an incident: three servers with their disks, and the client's requests below them.
-import Card from '../../../kit/draw/lsm/Card.svelte';
+
 import Medium from '../../../kit/draw/Medium.svelte';
 import Server from '../../../kit/draw/Server.svelte';
-import ServerRow from '../../../kit/draw/ServerRow.svelte';
+import ServerRow from '../../../systems/raft/draw/ServerRow.svelte';
+import Card from '../../../systems/store/draw/map/Card.svelte';
 import type { Frame } from './incident-scenario.ts';
 
 interface Props {

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Figure: a past bug in which a membership change can never commit.
-import ClusterFigure from '../../../kit/draw/raft/ClusterFigure.svelte';
+import ClusterFigure from '../../../systems/raft/draw/RaftFigure.svelte';
 import { mistypedMember } from './mistyped-member.ts';
 </script>
 

@@ -10,12 +10,12 @@ import {
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../../kit/engine.ts';
-import type { ClusterAction } from '../../../kit/worlds/raft/actions.ts';
+import type { ClusterAction } from '../../../systems/raft/actions.ts';
 import {
   type ClusterOptions,
   type ClusterScenario,
   clusterScenario,
-} from '../../../kit/worlds/raft/scenario.ts';
+} from '../../../systems/raft/scenario.ts';
 
 const isUnanswered = ({ event }: Recorded<WorldEvent>) =>
   event.type === 'client.return' && event.outcome === 'unknown';

@@ -5,7 +5,7 @@ import { Deployment as WithoutEviction } from 'virtual:database-without/a-dead-r
 import { Deployment as WithoutIdentity } from 'virtual:database-without/a-wiped-disk-is-admitted';
 import { Deployment as WithoutAvoidance } from 'virtual:database-without/reads-do-not-avoid-dead-replicas';
 import { type Deployment, text } from '../../../kit/engine.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
 import {
   A,
   B,

@@ -1,17 +1,17 @@
 <script lang="ts">
 // Figure: a WHERE clause selects a range of an index, or reads the whole table.
 
-import IndexedTable from '../../../kit/draw/sql/IndexedTable.svelte';
-import { covers, stretchesOf } from '../../../kit/draw/sql/key-strip.ts';
-import PlanTree from '../../../kit/draw/sql/PlanTree.svelte';
-import type { Row, RowListData } from '../../../kit/draw/sql/row-list.ts';
-import Statement from '../../../kit/draw/sql/Statement.svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { grouped } from '../../../kit/ui/format.ts';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
-import { bare, idOf, keysRead, rangesIn } from '../../../kit/worlds/sql/events.ts';
-import { orderRows } from '../../../kit/worlds/sql/shop.ts';
+import IndexedTable from '../../../systems/sql/draw/IndexedTable.svelte';
+import { covers, stretchesOf } from '../../../systems/sql/draw/key-strip.ts';
+import PlanTree from '../../../systems/sql/draw/PlanTree.svelte';
+import type { Row, RowListData } from '../../../systems/sql/draw/row-list.ts';
+import Statement from '../../../systems/sql/draw/Statement.svelte';
+import { bare, idOf, keysRead, rangesIn } from '../../../systems/sql/events.ts';
+import { orderRows } from '../../../systems/sql/shop.ts';
 import { indexes } from './scenario.ts';
 import {
   CONDITIONS,

@@ -1,12 +1,12 @@
 <script lang="ts">
 // Exercise: serve three queries with two indexes.
 import type { Snippet } from 'svelte';
-import PlanTree from '../../../kit/draw/sql/PlanTree.svelte';
-import SqlAnswer from '../../../kit/draw/sql/SqlAnswer.svelte';
-import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
-import { plural } from '../../../kit/ui/format.ts';
-import { CREATE_ORDERS } from '../../../kit/worlds/sql/shop.ts';
+import { plural } from '../../../kit/text/format.ts';
+import PlanTree from '../../../systems/sql/draw/PlanTree.svelte';
+import SqlAnswer from '../../../systems/sql/draw/SqlAnswer.svelte';
+import Statement from '../../../systems/sql/draw/Statement.svelte';
+import { CREATE_ORDERS } from '../../../systems/sql/shop.ts';
 import { type IndexAttempt, QUERIES, SOLUTION, START, tryIndexes } from './check.ts';
 
 let { label, children }: { label: string; children?: Snippet } = $props();

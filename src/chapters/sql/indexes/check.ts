@@ -2,13 +2,13 @@
 
 import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { extraKeyCauses } from '../../../kit/worlds/sql/cost-causes.ts';
-import { keysRead } from '../../../kit/worlds/sql/events.ts';
-import { planOf } from '../../../kit/worlds/sql/recorded-connection.ts';
-import { REJECTS_REPEAT, repeatedOrders } from '../../../kit/worlds/sql/repeated-orders.ts';
-import { insertStatements, shopStatements } from '../../../kit/worlds/sql/shop.ts';
-import { Trial } from '../../../kit/worlds/sql/trial.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { extraKeyCauses } from '../../../systems/sql/cost-causes.ts';
+import { keysRead } from '../../../systems/sql/events.ts';
+import { planOf } from '../../../systems/sql/recorded-connection.ts';
+import { REJECTS_REPEAT, repeatedOrders } from '../../../systems/sql/repeated-orders.ts';
+import { insertStatements, shopStatements } from '../../../systems/sql/shop.ts';
+import { Trial } from '../../../systems/sql/trial.ts';
 
 const SIZE = { customers: 20, orders: 600 };
 const INDEXES_MAX = 2;

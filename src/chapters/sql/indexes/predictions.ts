@@ -3,7 +3,7 @@
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import { keysRead } from '../../../kit/worlds/sql/events.ts';
+import { keysRead } from '../../../systems/sql/events.ts';
 import { indexes } from './scenario.ts';
 import { CONDITIONS, type QueryAction } from './world.ts';
 

@@ -2,12 +2,12 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import { oneOf, optional } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
 import { type Context, defineScenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped } from '../../../kit/ui/format.ts';
-import { SQL_EVENTS } from '../../../kit/worlds/sql/descriptions.ts';
-import { keysRead, readsIn } from '../../../kit/worlds/sql/events.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
+import { grouped } from '../../../kit/text/format.ts';
+import { SQL_EVENTS } from '../../../systems/sql/descriptions.ts';
+import { keysRead, readsIn } from '../../../systems/sql/events.ts';
 import {
   CONDITIONS,
   INDEXES,

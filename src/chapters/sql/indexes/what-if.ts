@@ -1,7 +1,7 @@
 // Counts the pages that SQLite reads to fetch one customer's orders, with a cold cache.
 
 import { recorded } from '../../../kit/recorded.ts';
-import { Machine } from '../../../kit/worlds/sqlite/machine.ts';
+import { Machine } from '../../../systems/sql/sqlite/machine.ts';
 
 export const ORDER_COUNT = 10_000;
 const PAGE_BYTES = 4096;

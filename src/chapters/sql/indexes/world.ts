@@ -1,14 +1,14 @@
 // Runs one query of the indexes figure on a new copy of the shop.
 
 import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
-import type { ReadEvent, ResultEvent, ShownKey } from '../../../kit/worlds/sql/events.ts';
+import type { ReadEvent, ResultEvent, ShownKey } from '../../../systems/sql/events.ts';
 import {
   openDatabase,
   planOf,
   RecordedConnection,
-} from '../../../kit/worlds/sql/recorded-connection.ts';
-import { shopStatements } from '../../../kit/worlds/sql/shop.ts';
-import { storedKeys } from '../../../kit/worlds/sql/stored.ts';
+} from '../../../systems/sql/recorded-connection.ts';
+import { shopStatements } from '../../../systems/sql/shop.ts';
+import { storedKeys } from '../../../systems/sql/stored.ts';
 
 export const CONDITIONS = {
   status: "status = 'new'",

@@ -7,7 +7,7 @@ await prepare(joinMethods);
 
 <script lang="ts">
 // Figure: the pairs of rows that each join method tries.
-import QueryFigure from '../../../kit/draw/sql/query/QueryFigure.svelte';
+import QueryFigure from '../../../systems/sql/draw/query/QueryFigure.svelte';
 </script>
 
 <QueryFigure

@@ -7,7 +7,7 @@ await prepare(joinSums);
 
 <script lang="ts">
 // Figure: a join repeats a row, and a sum counts every copy.
-import QueryFigure from '../../../kit/draw/sql/query/QueryFigure.svelte';
+import QueryFigure from '../../../systems/sql/draw/query/QueryFigure.svelte';
 </script>
 
 <QueryFigure scenario={joinSums} question="When is a sum too large?" storyPresses={2} />

@@ -1,10 +1,10 @@
 <script lang="ts">
 // The application with its page, the database server, and the message that travels between them.
 import Server from '../../../kit/draw/Server.svelte';
-import Statement from '../../../kit/draw/sql/Statement.svelte';
 import { FIRST_CLIENT } from '../../../kit/engine.ts';
-import { cssPercent, plural } from '../../../kit/ui/format.ts';
-import { msText } from '../../../kit/worlds/time.ts';
+import { cssPercent, plural } from '../../../kit/text/format.ts';
+import { msText } from '../../../kit/text/time.ts';
+import Statement from '../../../systems/sql/draw/Statement.svelte';
 import { ORDER_COUNT } from './methods.ts';
 import type { PageState } from './projection.ts';
 import { abbreviate } from './scenario.ts';

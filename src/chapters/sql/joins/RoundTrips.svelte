@@ -9,8 +9,8 @@ await prepare(roundTrips);
 // Figure: the round trips of a loop, a join and a batch, on one time axis. Each V is a request down
 // to the server and its response back up.
 import Figure from '../../../kit/ui/Figure.svelte';
-import { capitalize, plural } from '../../../kit/ui/format.ts';
-import { msText } from '../../../kit/worlds/time.ts';
+import { capitalize, plural } from '../../../kit/text/format.ts';
+import { msText } from '../../../kit/text/time.ts';
 import Machines from './Machines.svelte';
 import { METHOD_NAMES, ORDER_COUNT } from './methods.ts';
 import { elapsedTicks, type Traffic, tripCount } from './projection.ts';

@@ -1,7 +1,7 @@
 // The code behind the steps of the round trips figure.
 
-import { type Breakpoints, plain } from '../../../kit/code/breakpoint.ts';
-import sql from '../../../kit/events/breakpoints/sql.ts';
+import { type Breakpoints, plain } from '../../../kit/play/breakpoint.ts';
+import sql from '../../../systems/sql/common-breakpoints.ts';
 
 const APPLICATION = 'src/chapters/sql/joins/methods.ts';
 

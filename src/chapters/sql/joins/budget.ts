@@ -5,16 +5,16 @@ import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { extraKeyCauses, extraTripCauses } from '../../../kit/worlds/sql/cost-causes.ts';
-import { GENERATES_ROWS, generatesRows, joinCount } from '../../../kit/worlds/sql/plan-cost.ts';
-import { REJECTS_REPEAT, repeatedOrders } from '../../../kit/worlds/sql/repeated-orders.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { extraKeyCauses, extraTripCauses } from '../../../systems/sql/cost-causes.ts';
+import { GENERATES_ROWS, generatesRows, joinCount } from '../../../systems/sql/plan-cost.ts';
+import { REJECTS_REPEAT, repeatedOrders } from '../../../systems/sql/repeated-orders.ts';
 import {
   customerRows,
   insertStatements,
   type Order,
   orderRows,
-} from '../../../kit/worlds/sql/shop.ts';
+} from '../../../systems/sql/shop.ts';
 import { type QueryResult, ShopCluster, type Traffic } from './shop-cluster.ts';
 
 const SHOP = { customers: 200, orders: 600 };

@@ -2,11 +2,11 @@
 
 import type { JoinMethod } from '../../../../engine/sql/query/observer.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { observe } from '../../../kit/worlds/sql/query/observe.ts';
-import { QUERIES } from '../../../kit/worlds/sql/query/queries.ts';
-import { openDatabase } from '../../../kit/worlds/sql/recorded-connection.ts';
-import { type ShopSize, shopStatements } from '../../../kit/worlds/sql/shop.ts';
-import { Trial } from '../../../kit/worlds/sql/trial.ts';
+import { observe } from '../../../systems/sql/query/observe.ts';
+import { QUERIES } from '../../../systems/sql/query/queries.ts';
+import { openDatabase } from '../../../systems/sql/recorded-connection.ts';
+import { type ShopSize, shopStatements } from '../../../systems/sql/shop.ts';
+import { Trial } from '../../../systems/sql/trial.ts';
 
 const QUERY = `SELECT c.name, o.id FROM customers c
 JOIN orders o ON o.customer_id = c.id WHERE c.id <= 10`;

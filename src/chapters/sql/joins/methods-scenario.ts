@@ -1,6 +1,6 @@
 // Scenarios: one join by three methods, and a join that repeats the values of a sum.
 
-import { queryScenario } from '../../../kit/worlds/sql/query/scenario.ts';
+import { queryScenario } from '../../../systems/sql/query/scenario.ts';
 
 export const joinMethods = queryScenario({
   id: 'join-methods',

@@ -2,10 +2,10 @@
 
 import { oneOf } from '../../../kit/play/action-schema.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import { type Passage, type StepDrafts, unnamed } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { msText } from '../../../kit/worlds/time.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
+import { msText } from '../../../kit/text/time.ts';
 import { METHOD_NAMES, type MethodName, ORDER_COUNT } from './methods.ts';
 import { elapsedTicks, INITIAL, type PageState, project, tripCount } from './projection.ts';
 import { type LoadAction, type PageEvent, PageWorld } from './world.ts';

@@ -6,7 +6,7 @@
 
 import { sqlWorld } from '../../../../engine/sql/sim/client.ts';
 import { FIRST_CLIENT, TICKS_PER_MS, type World, type WorldEvent } from '../../../kit/engine.ts';
-import { type ShopSize, shopStatements } from '../../../kit/worlds/sql/shop.ts';
+import { type ShopSize, shopStatements } from '../../../systems/sql/shop.ts';
 
 export type QueryResult = Extract<WorldEvent, { type: 'sql.result' }>;
 

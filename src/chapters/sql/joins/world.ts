@@ -13,10 +13,10 @@ import {
   World,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import { bare, keysRead } from '../../../kit/worlds/sql/events.ts';
-import { shopStatements } from '../../../kit/worlds/sql/shop.ts';
-import { Trial } from '../../../kit/worlds/sql/trial.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import { bare, keysRead } from '../../../systems/sql/events.ts';
+import { shopStatements } from '../../../systems/sql/shop.ts';
+import { Trial } from '../../../systems/sql/trial.ts';
 import {
   METHODS,
   type MethodName,

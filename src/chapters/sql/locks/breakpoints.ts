@@ -1,6 +1,6 @@
 // The code behind the steps of the deadlock figure.
 
-import { type Breakpoints, plain } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, plain } from '../../../kit/play/breakpoint.ts';
 
 const MANAGER = 'engine/teaching/locks/lock-manager.ts';
 /** The source of functions that name a transaction and a lock as the drawing does. */

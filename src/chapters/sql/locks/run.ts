@@ -10,8 +10,8 @@ import {
   type LockStep,
   type Recorded,
 } from '../../../kit/engine.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
 import type { StepDraft } from '../../../kit/play/steps.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
 
 export interface RowStatement {
   readonly verb: 'SELECT' | 'UPDATE';

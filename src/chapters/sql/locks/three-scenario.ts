@@ -7,7 +7,7 @@ import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts
 import { actionSetOf, integer } from '../../../kit/play/action-schema.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped, listText } from '../../../kit/ui/format.ts';
+import { grouped, listText } from '../../../kit/text/format.ts';
 import {
   cycleText,
   describeStep,

@@ -9,8 +9,8 @@ await prepare(indexBuild);
 
 <script lang="ts">
 import Figure from '../../../kit/ui/Figure.svelte';
-import { cssPercent } from '../../../kit/ui/format.ts';
-import IndexedTable from '../../../kit/draw/sql/IndexedTable.svelte';
+import { cssPercent } from '../../../kit/text/format.ts';
+import IndexedTable from '../../../systems/sql/draw/IndexedTable.svelte';
 import { tableOf, updateOf } from './build-lists.ts';
 import { during } from './build-motion.ts';
 import { SHOP } from './build-world.ts';

@@ -4,8 +4,8 @@ import type { Snippet } from 'svelte';
 import Server from '../../../kit/draw/Server.svelte';
 import Table from '../../../kit/draw/Table.svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
+import { letterOf } from '../../../kit/text/nodes.ts';
 import Actions from '../../../kit/ui/Actions.svelte';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
 import { rename, SOLUTION, staysCorrect } from './rename-scenario.ts';
 import type { OrderView } from './rename-world.ts';
 

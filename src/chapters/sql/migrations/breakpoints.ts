@@ -1,7 +1,7 @@
 // The code behind the steps of the index build figure.
 
-import { type Breakpoints, labeled, plain } from '../../../kit/code/breakpoint.ts';
-import sql from '../../../kit/events/breakpoints/sql.ts';
+import { type Breakpoints, labeled, plain } from '../../../kit/play/breakpoint.ts';
+import sql from '../../../systems/sql/common-breakpoints.ts';
 
 const BUILD = 'engine/sql/schema/index-build.ts';
 const CONFLICT = {

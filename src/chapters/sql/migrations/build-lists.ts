@@ -1,6 +1,6 @@
 // The table, its half-built index and the latest update, as the figure draws them.
 
-import type { Row, RowListData } from '../../../kit/draw/sql/row-list.ts';
+import type { Row, RowListData } from '../../../systems/sql/draw/row-list.ts';
 import { BATCH_ROWS, type BuildState, SHOP } from './build-world.ts';
 
 export function tableOf({ orders, batch, batchIs }: BuildState): RowListData {

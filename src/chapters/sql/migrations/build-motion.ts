@@ -2,7 +2,7 @@
 // when a writer or a batch makes entries, and back to the rows when a commit checks a batch's reads.
 
 import { ramp } from '../../../kit/draw/ramp.ts';
-import { fractionOf } from '../../../kit/draw/sql/row-list.ts';
+import { fractionOf } from '../../../systems/sql/draw/row-list.ts';
 import { indexOf } from './build-lists.ts';
 import { type BuildEvent, type BuildState, SHOP } from './build-world.ts';
 

@@ -2,9 +2,9 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
-import type { CaptionSource } from '../../../kit/play/caption.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
+import type { CaptionSource } from '../../../kit/text/caption.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import type { BuildAction, BuildEvent, BuildState } from './build-world.ts';
 
 export const OPENING = 'The table has eight orders and no index on their totals.';

@@ -8,10 +8,10 @@ import type { Entry, Outcome, SqlRequest } from '../../../../engine/sql/requests
 import { schemaKey } from '../../../../engine/sql/storage/keys.ts';
 import { findIndex, type IndexState } from '../../../../engine/sql/storage/schema.ts';
 import { Committer, FaultyFiles, Random, Store } from '../../../kit/engine.ts';
-import { openDatabase } from '../../../kit/worlds/sql/recorded-connection.ts';
-import { showKey } from '../../../kit/worlds/sql/request-events.ts';
-import { shopStatements } from '../../../kit/worlds/sql/shop.ts';
-import { storedKeys, storedTable } from '../../../kit/worlds/sql/stored.ts';
+import { openDatabase } from '../../../systems/sql/recorded-connection.ts';
+import { showKey } from '../../../systems/sql/request-events.ts';
+import { shopStatements } from '../../../systems/sql/shop.ts';
+import { storedKeys, storedTable } from '../../../systems/sql/stored.ts';
 
 export const SHOP = { customers: 4, orders: 8 };
 const CREATE_INDEX = 'CREATE INDEX by_total ON orders (total)';

@@ -4,12 +4,12 @@ import type { Recorded } from '../../../kit/engine.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import type { Caption, CaptionSource } from '../../../kit/play/caption.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
+import type { Caption, CaptionSource } from '../../../kit/text/caption.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import {
   FIRST_RELEASE,
   type RenameAction,

@@ -4,8 +4,8 @@
 
 import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
 import { Committer, FerrisError } from '../../../kit/engine.ts';
-import { openDatabase } from '../../../kit/worlds/sql/recorded-connection.ts';
-import { orderRows, shopStatements } from '../../../kit/worlds/sql/shop.ts';
+import { openDatabase } from '../../../systems/sql/recorded-connection.ts';
+import { orderRows, shopStatements } from '../../../systems/sql/shop.ts';
 
 /** In the order of the buttons, which is not the order of a solution. */
 export const STEPS = ['read', 'backfill', 'first', 'add', 'stop', 'second'] as const;

@@ -2,14 +2,14 @@
 // One client of the pagination figure: its query, the keys that it read, and its pages so far.
 import Laptop from '../../../kit/draw/Laptop.svelte';
 import { ramp } from '../../../kit/draw/ramp.ts';
-import KeyStrip from '../../../kit/draw/sql/KeyStrip.svelte';
-import { stretchesOf } from '../../../kit/draw/sql/key-strip.ts';
-import type { KeyState } from '../../../kit/draw/sql/row-list.ts';
-import Statement from '../../../kit/draw/sql/Statement.svelte';
 import { travel } from '../../../kit/draw/travel.svelte.ts';
 import type { Between } from '../../../kit/play/run-player.svelte.ts';
-import { grouped } from '../../../kit/ui/format.ts';
-import type { ShownKey } from '../../../kit/worlds/sql/events.ts';
+import { grouped } from '../../../kit/text/format.ts';
+import KeyStrip from '../../../systems/sql/draw/KeyStrip.svelte';
+import { stretchesOf } from '../../../systems/sql/draw/key-strip.ts';
+import type { KeyState } from '../../../systems/sql/draw/row-list.ts';
+import Statement from '../../../systems/sql/draw/Statement.svelte';
+import type { ShownKey } from '../../../systems/sql/events.ts';
 import { type PaginationState, repeatedIds, skippedIds } from './scenario.ts';
 import { type Method, ORDERS_MAX, PAGE_ROWS, PAGES_MAX } from './world.ts';
 

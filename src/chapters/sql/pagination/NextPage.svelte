@@ -1,11 +1,11 @@
 <script lang="ts">
 // Exercise: write a keyset query that handles ties.
 import type { Snippet } from 'svelte';
-import SqlAnswer from '../../../kit/draw/sql/SqlAnswer.svelte';
-import Statement from '../../../kit/draw/sql/Statement.svelte';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
-import { CREATE_ORDERS } from '../../../kit/worlds/sql/shop.ts';
+import SqlAnswer from '../../../systems/sql/draw/SqlAnswer.svelte';
+import Statement from '../../../systems/sql/draw/Statement.svelte';
+import { CREATE_ORDERS } from '../../../systems/sql/shop.ts';
 import { SOLUTION, START, tryNextPage } from './check.ts';
 
 let { label, children }: { label: string; children?: Snippet } = $props();

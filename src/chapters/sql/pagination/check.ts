@@ -2,18 +2,18 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct } from '../../../kit/exercise/verdicts.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { extraKeyCauses } from '../../../kit/worlds/sql/cost-causes.ts';
-import { keysRead, type ResultEvent, readsIn } from '../../../kit/worlds/sql/events.ts';
-import { GENERATES_ROWS, generatesRows, joinCount } from '../../../kit/worlds/sql/plan-cost.ts';
-import { planOf } from '../../../kit/worlds/sql/recorded-connection.ts';
-import { insertStatements, orderRows, shopStatements } from '../../../kit/worlds/sql/shop.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { extraKeyCauses } from '../../../systems/sql/cost-causes.ts';
+import { keysRead, type ResultEvent, readsIn } from '../../../systems/sql/events.ts';
+import { GENERATES_ROWS, generatesRows, joinCount } from '../../../systems/sql/plan-cost.ts';
+import { planOf } from '../../../systems/sql/recorded-connection.ts';
+import { insertStatements, orderRows, shopStatements } from '../../../systems/sql/shop.ts';
 import {
   type AnswerStatement,
   statementsOf,
   Trial,
   WrongAnswer,
-} from '../../../kit/worlds/sql/trial.ts';
+} from '../../../systems/sql/trial.ts';
 
 const SIZE = { customers: 20, orders: 400 };
 export const PAGE_ROWS = 20;

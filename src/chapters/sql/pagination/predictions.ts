@@ -3,7 +3,7 @@
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import { listText } from '../../../kit/ui/format.ts';
+import { listText } from '../../../kit/text/format.ts';
 import { pagination } from './scenario.ts';
 
 const { state, history } = resultOfRun(pagination, [{ do: 'next' }, { do: 'delete' }]);

@@ -2,13 +2,13 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import { oneOf } from '../../../kit/play/action-schema.ts';
-import type { CaptionSource } from '../../../kit/play/caption.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped, listText, plural } from '../../../kit/ui/format.ts';
-import { idOf, type ShownKey } from '../../../kit/worlds/sql/events.ts';
-import { ordersText } from '../../../kit/worlds/sql/shop.ts';
+import type { CaptionSource } from '../../../kit/text/caption.ts';
+import { grouped, listText, plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
+import { idOf, type ShownKey } from '../../../systems/sql/events.ts';
+import { ordersText } from '../../../systems/sql/shop.ts';
 import {
   DELETED_ID,
   LARGE_SIZES,

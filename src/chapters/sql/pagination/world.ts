@@ -8,10 +8,10 @@ import {
   keysRead,
   rangesIn,
   type ShownKey,
-} from '../../../kit/worlds/sql/events.ts';
-import { CREATE_ORDERS, insertStatements, orderRows } from '../../../kit/worlds/sql/shop.ts';
-import { storedKeys } from '../../../kit/worlds/sql/stored.ts';
-import { Trial } from '../../../kit/worlds/sql/trial.ts';
+} from '../../../systems/sql/events.ts';
+import { CREATE_ORDERS, insertStatements, orderRows } from '../../../systems/sql/shop.ts';
+import { storedKeys } from '../../../systems/sql/stored.ts';
+import { Trial } from '../../../systems/sql/trial.ts';
 
 export const PAGE_ROWS = 3;
 export const PAGES_MAX = 5;

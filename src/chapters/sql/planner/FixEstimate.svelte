@@ -1,10 +1,10 @@
 <script lang="ts">
 // Exercise: find the wrong estimate in a join, and correct it.
 import type { Snippet } from 'svelte';
-import PlanTree from '../../../kit/draw/sql/PlanTree.svelte';
-import SqlAnswer from '../../../kit/draw/sql/SqlAnswer.svelte';
-import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
+import PlanTree from '../../../systems/sql/draw/PlanTree.svelte';
+import SqlAnswer from '../../../systems/sql/draw/SqlAnswer.svelte';
+import Statement from '../../../systems/sql/draw/Statement.svelte';
 import { QUERY, type RemedyAttempt, SCHEMA, SOLUTION, START, tryRemedy } from './check.ts';
 
 let { label, children }: { label: string; children?: Snippet } = $props();

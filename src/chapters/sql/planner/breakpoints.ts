@@ -1,7 +1,7 @@
 // The code behind the steps of the stale statistics figure.
 
-import { type Breakpoints, labeled, plain } from '../../../kit/code/breakpoint.ts';
-import sql from '../../../kit/events/breakpoints/sql.ts';
+import { type Breakpoints, labeled, plain } from '../../../kit/play/breakpoint.ts';
+import sql from '../../../systems/sql/common-breakpoints.ts';
 
 const ESTIMATE = {
   path: 'engine/sql/plan/optimize/estimate.ts',

@@ -2,9 +2,9 @@
 
 import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import { keysRead } from '../../../kit/worlds/sql/events.ts';
-import { firstMisestimate, misestimateText } from '../../../kit/worlds/sql/misestimate.ts';
-import { Trial } from '../../../kit/worlds/sql/trial.ts';
+import { keysRead } from '../../../systems/sql/events.ts';
+import { firstMisestimate, misestimateText } from '../../../systems/sql/misestimate.ts';
+import { Trial } from '../../../systems/sql/trial.ts';
 
 const SIZE = { products: 300, sales: 3000 };
 export const KEYS_MAX = 120;

@@ -2,7 +2,7 @@
 
 import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { Trial } from '../../../kit/worlds/sql/trial.ts';
+import { Trial } from '../../../systems/sql/trial.ts';
 import { StaleWorld } from './world.ts';
 
 /** Returns the plan of the figure's query after the import. */

@@ -2,15 +2,15 @@
 
 import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import { keysRead, readsIn } from '../../../kit/worlds/sql/events.ts';
-import { openDatabase, planOf } from '../../../kit/worlds/sql/recorded-connection.ts';
+import { keysRead, readsIn } from '../../../systems/sql/events.ts';
+import { openDatabase, planOf } from '../../../systems/sql/recorded-connection.ts';
 import {
   CREATE_ORDERS,
   insertStatements,
   type Order,
   orderRows,
-} from '../../../kit/worlds/sql/shop.ts';
-import { Trial } from '../../../kit/worlds/sql/trial.ts';
+} from '../../../systems/sql/shop.ts';
+import { Trial } from '../../../systems/sql/trial.ts';
 
 export const CUSTOMER = 14;
 export const IMPORTED = 1000;

@@ -7,7 +7,7 @@ await prepare(limits);
 
 <script lang="ts">
 // Figure: a limit stops a scan through a filter, but not through a sort.
-import QueryFigure from '../../../kit/draw/sql/query/QueryFigure.svelte';
+import QueryFigure from '../../../systems/sql/draw/query/QueryFigure.svelte';
 </script>
 
 <QueryFigure

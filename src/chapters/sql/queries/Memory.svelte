@@ -7,7 +7,7 @@ await prepare(memory);
 
 <script lang="ts">
 // Figure: what a sort, a top-N sort and an aggregation hold.
-import QueryFigure from '../../../kit/draw/sql/query/QueryFigure.svelte';
+import QueryFigure from '../../../systems/sql/draw/query/QueryFigure.svelte';
 </script>
 
 <QueryFigure

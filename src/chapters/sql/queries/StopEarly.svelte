@@ -1,11 +1,11 @@
 <script lang="ts">
 // Exercise: rewrite a query so that it stops at the first match.
 import type { Snippet } from 'svelte';
-import PlanTree from '../../../kit/draw/sql/PlanTree.svelte';
-import SqlAnswer from '../../../kit/draw/sql/SqlAnswer.svelte';
-import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
-import { CREATE_ORDERS } from '../../../kit/worlds/sql/shop.ts';
+import PlanTree from '../../../systems/sql/draw/PlanTree.svelte';
+import SqlAnswer from '../../../systems/sql/draw/SqlAnswer.svelte';
+import Statement from '../../../systems/sql/draw/Statement.svelte';
+import { CREATE_ORDERS } from '../../../systems/sql/shop.ts';
 import { type Attempt, SOLUTION, START, tryQuery } from './check.ts';
 
 let { label, children }: { label: string; children?: Snippet } = $props();

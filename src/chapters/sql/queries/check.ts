@@ -4,12 +4,12 @@
 import type { PlanNode } from '../../../../engine/sql/plan/explain/plan-node.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { keysRead } from '../../../kit/worlds/sql/events.ts';
-import { GENERATES_ROWS, generatesRows, joinCount } from '../../../kit/worlds/sql/plan-cost.ts';
-import { planOf } from '../../../kit/worlds/sql/recorded-connection.ts';
-import { shopStatements } from '../../../kit/worlds/sql/shop.ts';
-import { statementsOf, Trial, WrongAnswer } from '../../../kit/worlds/sql/trial.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { keysRead } from '../../../systems/sql/events.ts';
+import { GENERATES_ROWS, generatesRows, joinCount } from '../../../systems/sql/plan-cost.ts';
+import { planOf } from '../../../systems/sql/recorded-connection.ts';
+import { shopStatements } from '../../../systems/sql/shop.ts';
+import { statementsOf, Trial, WrongAnswer } from '../../../systems/sql/trial.ts';
 
 export const ORDER_COUNT = 600;
 export const KEYS_MAX = 50;

@@ -3,7 +3,7 @@
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import { run } from '../../../kit/worlds/sql/query/scenario.ts';
+import { run } from '../../../systems/sql/query/scenario.ts';
 import { memory } from './scenario.ts';
 
 const { state, history } = resultOfRun(memory, [run('group')]);

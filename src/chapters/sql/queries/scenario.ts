@@ -1,6 +1,6 @@
 // Scenarios: the rows that a query reads under a limit, and the rows that its operators hold.
 
-import { queryScenario } from '../../../kit/worlds/sql/query/scenario.ts';
+import { queryScenario } from '../../../systems/sql/query/scenario.ts';
 
 export const limits = queryScenario({
   id: 'query-limits',

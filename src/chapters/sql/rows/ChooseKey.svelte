@@ -1,11 +1,11 @@
 <script lang="ts">
 // Exercise: choose a primary key that stores each customer's orders together.
 import type { Snippet } from 'svelte';
-import KeyStrip from '../../../kit/draw/sql/KeyStrip.svelte';
-import { stretchesOf } from '../../../kit/draw/sql/key-strip.ts';
-import SqlAnswer from '../../../kit/draw/sql/SqlAnswer.svelte';
-import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
+import KeyStrip from '../../../systems/sql/draw/KeyStrip.svelte';
+import { stretchesOf } from '../../../systems/sql/draw/key-strip.ts';
+import SqlAnswer from '../../../systems/sql/draw/SqlAnswer.svelte';
+import Statement from '../../../systems/sql/draw/Statement.svelte';
 import { type KeyAttempt, SOLUTION, START, tryTable } from './check.ts';
 
 let { label, children }: { label: string; children?: Snippet } = $props();

@@ -1,10 +1,10 @@
 <script lang="ts">
 // The end of the write-ahead log: the latest INSERT's record, with each part drawn to scale.
 import Log from '../../../kit/draw/Log.svelte';
-import { hueOf } from '../../../kit/draw/lsm/layout.ts';
 import Medium from '../../../kit/draw/Medium.svelte';
 import Unsynced from '../../../kit/draw/Unsynced.svelte';
-import { cssPercent } from '../../../kit/ui/format.ts';
+import { cssPercent } from '../../../kit/text/format.ts';
+import { hueOf } from '../../../systems/store/draw/map/layout.ts';
 import { type RowsState, recordParts } from './projection.ts';
 import type { RowsEvent } from './world.ts';
 

@@ -2,17 +2,17 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect } from '../../../kit/exercise/verdicts.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
 import {
   type KeyRange,
   keysRead,
   rangesIn,
   readsIn,
   type ShownKey,
-} from '../../../kit/worlds/sql/events.ts';
-import { insertStatements, type Order, orderRows } from '../../../kit/worlds/sql/shop.ts';
-import { storedKeys, storedTable } from '../../../kit/worlds/sql/stored.ts';
-import { Trial } from '../../../kit/worlds/sql/trial.ts';
+} from '../../../systems/sql/events.ts';
+import { insertStatements, type Order, orderRows } from '../../../systems/sql/shop.ts';
+import { storedKeys, storedTable } from '../../../systems/sql/stored.ts';
+import { Trial } from '../../../systems/sql/trial.ts';
 
 export const START = `CREATE TABLE orders (
   id INTEGER,

@@ -1,8 +1,8 @@
 // Measures, at build time, the numbers that the rows chapter quotes.
 
-import { keysRead } from '../../../kit/worlds/sql/events.ts';
-import { shopStatements } from '../../../kit/worlds/sql/shop.ts';
-import { Trial } from '../../../kit/worlds/sql/trial.ts';
+import { keysRead } from '../../../systems/sql/events.ts';
+import { shopStatements } from '../../../systems/sql/shop.ts';
+import { Trial } from '../../../systems/sql/trial.ts';
 
 /** Returns the bytes written to change a field of a JSON document, and the keys read to search one. */
 export function jsonCosts() {

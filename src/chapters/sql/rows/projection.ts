@@ -1,7 +1,7 @@
 // The state of the rows figure: the stored keys, and what has become of the latest INSERT.
 
 import { describeBatch, type Recorded, RecordFrame } from '../../../kit/engine.ts';
-import { insertStatements } from '../../../kit/worlds/sql/shop.ts';
+import { insertStatements } from '../../../systems/sql/shop.ts';
 import {
   INDEXED_COLUMNS,
   ORDERS,

@@ -1,6 +1,6 @@
 // The routes of an INSERT's keys. They follow the gaps between the lists, where they cover no text.
 
-import { bare } from '../../../kit/worlds/sql/events.ts';
+import { bare } from '../../../systems/sql/events.ts';
 import { keysOf, type RowsState } from './projection.ts';
 import { INDEXED_COLUMNS, type RowsEvent, type StoredKey } from './world.ts';
 

@@ -1,13 +1,13 @@
 // Scenario: an INSERT becomes keys and then one log record, which a power cut keeps or loses whole.
 
 import { integer } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { listText, plural } from '../../../kit/ui/format.ts';
-import { SQL_EVENTS } from '../../../kit/worlds/sql/descriptions.ts';
-import { bare } from '../../../kit/worlds/sql/events.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
+import { listText, plural } from '../../../kit/text/format.ts';
+import { sentence } from '../../../kit/text/sentence.ts';
+import { SQL_EVENTS } from '../../../systems/sql/descriptions.ts';
+import { bare } from '../../../systems/sql/events.ts';
 import { INITIAL, project, type RowsState, survivors } from './projection.ts';
 import {
   INDEXED_COLUMNS,

@@ -12,11 +12,11 @@ import {
   tracedFiles,
 } from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
-import type { ShownKey, SqlEvent } from '../../../kit/worlds/sql/events.ts';
-import { openDatabase, RecordedConnection } from '../../../kit/worlds/sql/recorded-connection.ts';
-import { literalsOf, showKey } from '../../../kit/worlds/sql/request-events.ts';
-import { CREATE_ORDERS, insertStatements, orderRows } from '../../../kit/worlds/sql/shop.ts';
-import { storedEntries } from '../../../kit/worlds/sql/stored.ts';
+import type { ShownKey, SqlEvent } from '../../../systems/sql/events.ts';
+import { openDatabase, RecordedConnection } from '../../../systems/sql/recorded-connection.ts';
+import { literalsOf, showKey } from '../../../systems/sql/request-events.ts';
+import { CREATE_ORDERS, insertStatements, orderRows } from '../../../systems/sql/shop.ts';
+import { storedEntries } from '../../../systems/sql/stored.ts';
 
 /** The columns that can be indexed. Each index is named `by_` and then its column. */
 export const INDEXED_COLUMNS: readonly string[] = ['customer_id', 'status'];

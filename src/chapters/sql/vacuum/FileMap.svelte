@@ -1,6 +1,6 @@
 <script lang="ts">
 // A table's file as one box for each page, filled by its live and dead versions.
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import { fileSize } from './format.ts';
 import type { Heap } from './heap.ts';
 

@@ -1,10 +1,10 @@
 <script lang="ts">
 // Exercise: choose the indexes and the fillfactor with which a job's updates are heap-only.
 import type { Snippet } from 'svelte';
-import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
 import { withChecked } from '../../../kit/ui/checkboxes.ts';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
+import Statement from '../../../systems/sql/draw/Statement.svelte';
 import { BEST, checkDesign, START } from './check.ts';
 import { COLUMNS, FILLFACTORS, JOB, LOGIN } from './designs.ts';
 

@@ -2,10 +2,10 @@
 // The SQL editor. It starts PostgreSQL in a worker at the reader's request, in the state of the
 // opening figure, and after each run draws the page that the run changed.
 import { onMount, tick } from 'svelte';
-import SqlEditor from '../../../kit/draw/sql/editor/SqlEditor.svelte';
 import { WorkerClient, type WorkerError } from '../../../kit/page/worker-client.ts';
-import { counted, listText } from '../../../kit/ui/format.ts';
-import type { TextError } from '../../../kit/worlds/sql/answer-schema.ts';
+import { counted, listText } from '../../../kit/text/format.ts';
+import type { TextError } from '../../../systems/sql/answer-schema.ts';
+import SqlEditor from '../../../systems/sql/draw/editor/SqlEditor.svelte';
 import type { Change } from './changes.ts';
 import { DIRECTORY, DOWNLOAD_MB } from './download.ts';
 import HeapView from './HeapView.svelte';

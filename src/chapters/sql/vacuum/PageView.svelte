@@ -1,7 +1,7 @@
 <script lang="ts">
 // A heap page: line pointers at its start, row versions from its end, and free space between them.
 // An arrow follows each ctid that leads to another version on the page.
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import type { Page, Pointer, Version } from './heap.ts';
 import { SLOTS } from './scene.ts';
 

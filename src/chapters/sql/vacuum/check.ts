@@ -2,7 +2,7 @@
 
 import recorded from '../../../../content/recorded/vacuum/designs.json' with { type: 'json' };
 import type { Verdict } from '../../../kit/exercise/check.ts';
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import { type Cost, DESIGNS, type Design, keyOf } from './designs.ts';
 
 export const START: Design = { fillfactor: 100, indexed: ['email', 'last_seen'] };

@@ -1,6 +1,6 @@
 // Quantities, as the drawings and the captions write them.
 
-import { counted, grouped } from '../../../kit/ui/format.ts';
+import { counted, grouped } from '../../../kit/text/format.ts';
 import { PAGE_BYTES } from './heap.ts';
 
 /** PostgreSQL's kB is 1,024 bytes. */

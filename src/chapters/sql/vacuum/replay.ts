@@ -4,7 +4,7 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { ActionButton, Context } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import { EMPTY_HEAP, type Heap } from './heap.ts';
 import { pathOf, type Script } from './scripts.ts';
 

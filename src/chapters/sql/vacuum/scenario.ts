@@ -3,9 +3,9 @@
 
 import recorded from '../../../../content/recorded/vacuum/updates.json' with { type: 'json' };
 import { defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { counted, grouped } from '../../../kit/ui/format.ts';
+import { counted, grouped } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import { fileSize } from './format.ts';
 import type { Heap } from './heap.ts';
 import {

@@ -1,11 +1,11 @@
 <script lang="ts">
 // One backend of the comparison: the keys that a scan returns, above the files that hold them.
 import Log from '../../../kit/draw/Log.svelte';
-import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import Table from '../../../kit/draw/Table.svelte';
 import Prose from '../../../kit/ui/Prose.svelte';
-import type { Entry } from '../../../kit/worlds/lsm/state.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
+import type { Entry } from '../../../systems/store/lsm/state.ts';
 import type { Contents } from './side.ts';
 
 interface Props {

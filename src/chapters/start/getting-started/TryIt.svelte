@@ -3,7 +3,7 @@
 //
 // The engine is loaded by the first press, or at once for a reader who has stored data before.
 import { onMount } from 'svelte';
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
 import Prose from '../../../kit/ui/Prose.svelte';
 import TextField from '../../../kit/ui/TextField.svelte';
 import Backend from './Backend.svelte';

@@ -3,7 +3,7 @@
 // The engine comes from the console's module, so this file imports only its types.
 
 import type { Library } from '../../../kit/engine.ts';
-import type { Entry } from '../../../kit/worlds/lsm/state.ts';
+import type { Entry } from '../../../systems/store/lsm/state.ts';
 
 type Engine = typeof Library;
 

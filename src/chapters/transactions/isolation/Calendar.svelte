@@ -1,7 +1,7 @@
 <script lang="ts">
 // Draws the room's calendar in the phantom example. A frame encloses the range that a transaction
 // has read, and a booking is dashed until it commits.
-import { capitalize } from '../../../kit/ui/format.ts';
+import { capitalize } from '../../../kit/text/format.ts';
 import { MORNING } from './examples.ts';
 import { calendarOf, type IsolationState } from './projection.ts';
 

@@ -2,7 +2,7 @@
 // The dependency cycle that proves an anomaly: a ring of transactions, each with the reason that it
 // must precede the next.
 import type { Anomaly } from '../../../kit/engine.ts';
-import { capitalize } from '../../../kit/ui/format.ts';
+import { capitalize } from '../../../kit/text/format.ts';
 
 let { cycle }: { cycle: Anomaly['cycle'] } = $props();
 

@@ -6,7 +6,7 @@
 // element. The cards share one tab stop: Left and Right select a card, and Up and Down move it.
 import { rove } from '../../../kit/draw/roving.ts';
 import { travel } from '../../../kit/draw/travel.svelte.ts';
-import { capitalize } from '../../../kit/ui/format.ts';
+import { capitalize } from '../../../kit/text/format.ts';
 import { exampleOf } from './examples.ts';
 import Person from './Person.svelte';
 import { checkedKeys, type IsolationState } from './projection.ts';

@@ -1,6 +1,6 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, labeled } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled } from '../../../kit/play/breakpoint.ts';
 
 const TRANSACTION = 'engine/txn/store-transaction.ts';
 /** Shows the keys and values in an encoded read set or batch. */

@@ -1,7 +1,7 @@
 // The state of a schedule: the results of the steps so far, and the verdicts at the end.
 
 import type { Recorded, SerializableVerdict } from '../../../kit/engine.ts';
-import { capitalize } from '../../../kit/ui/format.ts';
+import { capitalize } from '../../../kit/text/format.ts';
 import { EXAMPLES, type Finding } from './examples.ts';
 import { placed } from './schedule.ts';
 import type { End, IsolationAction, IsolationEvent } from './world.ts';

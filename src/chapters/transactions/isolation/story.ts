@@ -2,10 +2,10 @@
 
 import { type Recorded, text } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { listText } from '../../../kit/ui/format.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
+import { listText } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import { exampleOf } from './examples.ts';
 import type { IsolationState } from './projection.ts';
 import { partOf } from './schedule.ts';

@@ -7,7 +7,7 @@ await prepare(bloat);
 </script>
 
 <script lang="ts">
-import { shortBytes } from '../../../kit/draw/level-tree.ts';
+import { shortBytes } from '../../../systems/store/draw/level-tree.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 
 const TITLES = { none: 'For comparison', exact: 'FerrisDB’s rule', oldest: 'PostgreSQL’s rule' };

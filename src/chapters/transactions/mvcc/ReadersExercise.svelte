@@ -4,7 +4,7 @@
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { listText, plural } from '../../../kit/ui/format.ts';
+import { listText, plural } from '../../../kit/text/format.ts';
 import { knowsWhatMayGo, SOLUTION } from './readers-check.ts';
 import { type ReadersState, readers } from './readers-scenario.ts';
 import VersionGrid from './VersionGrid.svelte';

@@ -1,10 +1,10 @@
 <script lang="ts">
 // The two price lists that have existed, and the prices that a report takes from each.
 
-import Card from '../../../kit/draw/lsm/Card.svelte';
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
+import Card from '../../../systems/store/draw/map/Card.svelte';
 import { ITEMS, NEW_PRICES, OLD_PRICES, RUNS } from './what-if.ts';
 
 const total = (prices: readonly number[]) => `$${prices.reduce((a, b) => a + b)}`;

@@ -14,8 +14,8 @@ import {
 } from '../../../kit/engine.ts';
 import { boolean, integer, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, type Context, defineScenario } from '../../../kit/play/scenario.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import { sentence } from '../../../kit/text/sentence.ts';
 import { KEYS, misreadOf, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
 
 type Write = {

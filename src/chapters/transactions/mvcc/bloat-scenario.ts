@@ -11,7 +11,7 @@
 import type { Snapshot } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import { type ActionButton, type Context, defineScenario } from '../../../kit/play/scenario.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
+import { sentence } from '../../../kit/text/sentence.ts';
 import { OneRunStore } from './one-run-store.ts';
 
 export const RULES = ['none', 'exact', 'oldest'] as const;

@@ -12,7 +12,7 @@ import {
   Table,
   utf8,
 } from '../../../kit/engine.ts';
-import { liveTables, NO_LEVELS, projectLevels } from '../../../kit/worlds/projections/levels.ts';
+import { liveTables, NO_LEVELS, projectLevels } from '../../../systems/store/projections/levels.ts';
 
 const OUTPUT_LEVEL = 1;
 

@@ -4,7 +4,7 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import { listText } from '../../../kit/ui/format.ts';
+import { listText } from '../../../kit/text/format.ts';
 import {
   type Compacted,
   type ReadersAction,

@@ -8,8 +8,8 @@ import type { Recorded, Snapshot } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import { integer, listOf, oneOf } from '../../../kit/play/action-schema.ts';
 import { type Context, defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
-import { listText } from '../../../kit/ui/format.ts';
+import { listText } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import { OneRunStore } from './one-run-store.ts';
 import { KEYS, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
 

@@ -1,8 +1,8 @@
 // The trial of the snapshot read figure, in which the reader edits the scan's visibility rule.
 // Every scan is compared with the version model (versions.ts).
 
-import type { Failure, Trial } from '../../../kit/code/trial.ts';
-import { listText } from '../../../kit/ui/format.ts';
+import type { Failure, Trial } from '../../../kit/play/trial.ts';
+import { listText } from '../../../kit/text/format.ts';
 import {
   type AsOfAction,
   type AsOfEvent,

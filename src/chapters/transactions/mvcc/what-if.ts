@@ -3,7 +3,7 @@
 
 import { MemoryFiles, Store, text, utf8 } from '../../../kit/engine.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { toBatch } from '../../../kit/worlds/store/world.ts';
+import { toBatch } from '../../../systems/store/world.ts';
 
 export const ITEMS = ['bag', 'hat', 'mug', 'toy'];
 export const OLD_PRICES = [45, 25, 12, 18];

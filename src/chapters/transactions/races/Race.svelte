@@ -3,11 +3,11 @@
 // A press on a laptop runs its next statement. The laptops share one tab stop.
 import Laptop from '../../../kit/draw/Laptop.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
-import Statement from '../../../kit/draw/sql/Statement.svelte';
 import Table from '../../../kit/draw/Table.svelte';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';
+import Statement from '../../../systems/sql/draw/Statement.svelte';
 import { AMOUNTS, NAMES, PROGRAMS, programOf, type RaceId, TOTAL } from './programs.ts';
 import { isCorrect, isOver, TABLES } from './run.ts';
 import { begin, duplicateRace, lostUpdateRace, step } from './scenario.ts';

@@ -1,6 +1,6 @@
 // The code that the steps of the opening figure are about, by the verb that describes a statement.
 
-import { type Breakpoints, labeled, plain } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled, plain } from '../../../kit/play/breakpoint.ts';
 
 const nameOf = (id: string) => `['Ann', 'Bob'][${id}]`;
 const owners = (locks: string) =>

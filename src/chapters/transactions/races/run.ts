@@ -1,7 +1,7 @@
 // Runs two requests one statement at a time. Every event carries the state after it.
 
 import { FerrisError, LockManager, type Store } from '../../../kit/engine.ts';
-import { openDatabase } from '../../../kit/worlds/sql/recorded-connection.ts';
+import { openDatabase } from '../../../systems/sql/recorded-connection.ts';
 import { LockingTransaction, type QueryResult } from './locking-transaction.ts';
 import { NAMES, programOf, type RaceId, Request, TOTAL } from './programs.ts';
 

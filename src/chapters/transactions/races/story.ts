@@ -2,7 +2,7 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Passage, StepDraft } from '../../../kit/play/steps.ts';
-import { listText } from '../../../kit/ui/format.ts';
+import { listText } from '../../../kit/text/format.ts';
 import { AMOUNTS, CREDIT, NAMES, programOf, type RaceId, TOTAL } from './programs.ts';
 import { isCorrect, isOver, type RaceEvent, type RaceView, type StatementEvent } from './run.ts';
 

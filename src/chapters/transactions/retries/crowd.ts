@@ -18,7 +18,7 @@ import {
   text,
   utf8,
 } from '../../../kit/engine.ts';
-import { Agenda } from '../../../kit/worlds/agenda.ts';
+import { Agenda } from '../../../kit/play/agenda.ts';
 
 export const CLIENTS = 20;
 export const RUN_MS = 1000;

@@ -4,9 +4,9 @@ import type { Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import { oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { type Context, defineScenario } from '../../../kit/play/scenario.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { sentence } from '../../../kit/text/sentence.ts';
 import {
   type Attempt,
   Crowd,

@@ -1,6 +1,6 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, labeled, plain } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled, plain } from '../../../kit/play/breakpoint.ts';
 
 const STATE = 'engine/txn/transaction-state.ts';
 const VALIDATE = { path: 'engine/txn/committer.ts', symbol: 'Committer.#conflictOf' };

@@ -4,11 +4,11 @@
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import { listOf, oneOf, optional } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
 import { type Context, defineScenario } from '../../../kit/play/scenario.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { listText, plural } from '../../../kit/ui/format.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
+import { listText, plural } from '../../../kit/text/format.ts';
+import { sentence } from '../../../kit/text/sentence.ts';
 import {
   ALL_READ_NAMES,
   BOOKED_HOUR,

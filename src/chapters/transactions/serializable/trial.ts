@@ -3,9 +3,9 @@
 // Only outcomes are judged. A commit fails the trial if the history is not serializable, and an
 // abort only if no other transaction ran, because a needless abort is safe.
 
-import type { Failure, Trial } from '../../../kit/code/trial.ts';
 import { checkSerializable, type Recorded, type TransactionRecord } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
+import type { Failure, Trial } from '../../../kit/play/trial.ts';
 import { ALL_READ_NAMES, clock, HOURS, keyOf, WANTED_HOUR } from './reads.ts';
 import { type ValidationState, validation } from './scenario.ts';
 import { BOOKING_METHODS, type ValidationAction, type ValidationEvent } from './world.ts';

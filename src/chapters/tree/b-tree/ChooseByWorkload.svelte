@@ -2,7 +2,7 @@
 // Exercise: choose a structure and a size for each of three workloads, which the engine then runs.
 import type { Snippet } from 'svelte';
 import Exercise from '../../../kit/exercise/Exercise.svelte';
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import {
   CHOICES,
   type ChoiceName,

@@ -1,6 +1,6 @@
 <script lang="ts">
 // A drawing of a B-tree, in which the pages that the latest request touched are highlighted.
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
 import { heightOf, pagesOf, parentOf, type TreeState } from './projection.ts';
 
 let { tree }: { tree: TreeState } = $props();

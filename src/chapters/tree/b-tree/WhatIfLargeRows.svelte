@@ -1,7 +1,7 @@
 <script lang="ts">
 // The bytes that one update writes in each tree, on one scale. Each solid block is the row.
 
-import { cssPercent, grouped } from '../../../kit/ui/format.ts';
+import { cssPercent, grouped } from '../../../kit/text/format.ts';
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
 import { RUNS } from './what-if.ts';

@@ -3,7 +3,7 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import type { Counted } from '../../../kit/worlds/store/counted-files.ts';
+import type { Counted } from '../../../systems/store/counted-files.ts';
 import { BTreeSide, LsmSide, type SideName, type Sizes } from './sides.ts';
 import { type Load, Workload } from './workload.ts';
 import { applyStep } from './world.ts';

@@ -2,7 +2,7 @@
 
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded, recordedLong } from '../../../kit/recorded.ts';
-import type { KeyOrder } from '../../../kit/worlds/store/large.ts';
+import type { KeyOrder } from '../../../systems/store/large.ts';
 import { measureBTree, measureSqlite } from './large.ts';
 import { costOf } from './projection.ts';
 import { both, loadOf, OPEN } from './scenario.ts';

@@ -2,10 +2,10 @@
 // tree, and SQLite, which updates in place.
 
 import { BTree, text } from '../../../kit/engine.ts';
-import { type Change, DATABASE, RecordingDisk } from '../../../kit/worlds/sqlite/disk.ts';
-import { Machine } from '../../../kit/worlds/sqlite/machine.ts';
-import { CountedFiles } from '../../../kit/worlds/store/counted-files.ts';
-import { type KeyOrder, LARGE, measureIo, ratio } from '../../../kit/worlds/store/large.ts';
+import { type Change, DATABASE, RecordingDisk } from '../../../systems/sql/sqlite/disk.ts';
+import { Machine } from '../../../systems/sql/sqlite/machine.ts';
+import { CountedFiles } from '../../../systems/store/counted-files.ts';
+import { type KeyOrder, LARGE, measureIo, ratio } from '../../../systems/store/large.ts';
 import { vacuumIfDue } from './sides.ts';
 
 const PAGE_BYTES = LARGE.store.blockBytes;

@@ -10,12 +10,12 @@
 
 import type { EngineEvent, EventOf, Recorded } from '../../../kit/engine.ts';
 import { text } from '../../../kit/engine.ts';
+import type { Counted } from '../../../systems/store/counted-files.ts';
 import {
   type LevelsState,
   NO_LEVELS,
   projectLevels,
-} from '../../../kit/worlds/projections/levels.ts';
-import type { Counted } from '../../../kit/worlds/store/counted-files.ts';
+} from '../../../systems/store/projections/levels.ts';
 import type { SideName } from './sides.ts';
 import type { Load } from './workload.ts';
 import type { BothEvent, ClientEvent } from './world.ts';

@@ -9,8 +9,8 @@
 //    compaction; for the B-tree, a vacuum when the file exceeds `VACUUM_AT` pages per live page.
 
 import { BTree, type EngineEvent, Store, utf8 } from '../../../kit/engine.ts';
-import { type Counted, CountedFiles } from '../../../kit/worlds/store/counted-files.ts';
-import { type ClientOperation, toBatch } from '../../../kit/worlds/store/world.ts';
+import { type Counted, CountedFiles } from '../../../systems/store/counted-files.ts';
+import { type ClientOperation, toBatch } from '../../../systems/store/world.ts';
 
 export type SideName = 'lsm' | 'btree';
 export const SIDE_TITLES: Readonly<Record<SideName, string>> = { lsm: 'LSM tree', btree: 'B-tree' };

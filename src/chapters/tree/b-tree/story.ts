@@ -2,10 +2,10 @@
 // client's events.
 
 import type { Descriptions } from '../../../kit/events/description.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { paced } from '../../../kit/worlds/store/paced.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
+import { paced } from '../../../systems/store/paced.ts';
 import { type BothState, costOf, heightOf, measureOf } from './projection.ts';
 import type { Kind, Load } from './workload.ts';
 import type { BothAction, BothEvent, ClientEvent } from './world.ts';

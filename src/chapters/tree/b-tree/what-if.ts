@@ -2,7 +2,7 @@
 // The total size of the rows is the same in every run.
 
 import { recordedLong } from '../../../kit/recorded.ts';
-import { measureStore } from '../../../kit/worlds/store/large.ts';
+import { measureStore } from '../../../systems/store/large.ts';
 import { measureSqlite } from './large.ts';
 
 /** `lsm` and `btree` are the bytes written per byte of rows. */

@@ -5,7 +5,7 @@
 //     mixed       a given percentage of reads; the rest are overwrites
 
 import { Random } from '../../../kit/engine.ts';
-import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
+import type { ClientOperation } from '../../../systems/store/world.ts';
 
 export type Kind = 'inserts' | 'in order' | 'overwrites' | 'reads' | 'scans' | 'mixed';
 export const KINDS: readonly Kind[] = [

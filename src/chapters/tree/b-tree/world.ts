@@ -7,7 +7,7 @@
 
 import type { EngineEvent } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import type { Counted } from '../../../kit/worlds/store/counted-files.ts';
+import type { Counted } from '../../../systems/store/counted-files.ts';
 import { BTreeSide, LsmSide, type Side, type Sizes } from './sides.ts';
 import { type Load, SCAN_KEYS, type Step, Workload } from './workload.ts';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
 // One cache as a row of slots. A block enters on the right, and drops out when it is evicted.
 import Medium from '../../../kit/draw/Medium.svelte';
-import { cssPercent, plural } from '../../../kit/ui/format.ts';
-import type { CacheState } from '../../../kit/worlds/projections/cache.ts';
+import { cssPercent, plural } from '../../../kit/text/format.ts';
+import type { CacheState } from '../../../systems/store/projections/cache.ts';
 
 interface Props {
   name: string;

@@ -4,12 +4,12 @@
 import Medium from '../../../kit/draw/Medium.svelte';
 import { travel } from '../../../kit/draw/travel.svelte.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { cachedKeys } from '../../../kit/worlds/projections/cache.ts';
+import { cachedKeys } from '../../../systems/store/projections/cache.ts';
 import {
   blocksInScanOrder,
   hotBlocks,
   type ReadState,
-} from '../../../kit/worlds/reads/projection.ts';
+} from '../../../systems/store/reads/projection.ts';
 import CacheRow from './CacheRow.svelte';
 import type { blockCache } from './scenario.ts';
 

@@ -1,6 +1,6 @@
 // The code behind the steps of the block cache figure.
 
-import type { Breakpoints } from '../../../kit/code/breakpoint.ts';
+import type { Breakpoints } from '../../../kit/play/breakpoint.ts';
 
 const path = 'engine/lsm/table/block-cache.ts';
 const STEP_SMALL = { path, symbol: 'BlockCache.#stepSmall', values: ['block.hits'] };

@@ -3,7 +3,7 @@
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import { hotKept } from '../../../kit/worlds/reads/projection.ts';
+import { hotKept } from '../../../systems/store/reads/projection.ts';
 import { blockCache, SCANNED } from './scenario.ts';
 
 const SMALL_BLOCKS = 5;

@@ -1,14 +1,14 @@
 // The scenario of the block cache figure, in which a scan passes through two caches.
 
 import { defineScenario } from '../../../kit/play/scenario.ts';
-import { OPEN, READ_MEMBERS, whenOpen } from '../../../kit/worlds/reads/members.ts';
-import type { ReadState } from '../../../kit/worlds/reads/projection.ts';
+import { OPEN, READ_MEMBERS, whenOpen } from '../../../systems/store/reads/members.ts';
+import type { ReadState } from '../../../systems/store/reads/projection.ts';
 import {
   CACHE_EVENT_TYPES,
   type ReadAction,
   type ReadEvent,
   ReadWorld,
-} from '../../../kit/worlds/reads/world.ts';
+} from '../../../systems/store/reads/world.ts';
 import { narrate } from './story.ts';
 
 export const SCAN: ReadAction = { do: 'scan' };

@@ -1,10 +1,10 @@
 // The steps of the block cache figure, which compare the engine's cache with an LRU cache.
 
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { blocksText } from '../../../kit/worlds/reads/members.ts';
-import { hotKept, type ReadState } from '../../../kit/worlds/reads/projection.ts';
-import type { ReadAction, ReadEvent } from '../../../kit/worlds/reads/world.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { blocksText } from '../../../systems/store/reads/members.ts';
+import { hotKept, type ReadState } from '../../../systems/store/reads/projection.ts';
+import type { ReadAction, ReadEvent } from '../../../systems/store/reads/world.ts';
 
 type ReadPassage = Passage<ReadAction, ReadState, ReadEvent>;
 

@@ -2,8 +2,8 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../kit/sweep/sweep.ts';
-import { NOTHING_READ, projectReads } from '../../../kit/worlds/reads/projection.ts';
-import type { ReadEvent } from '../../../kit/worlds/reads/world.ts';
+import { NOTHING_READ, projectReads } from '../../../systems/store/reads/projection.ts';
+import type { ReadEvent } from '../../../systems/store/reads/world.ts';
 import { blockCache } from './scenario.ts';
 
 /** The number of gets at each point of a sweep. */

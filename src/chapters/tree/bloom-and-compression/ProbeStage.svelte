@@ -5,7 +5,7 @@ import { easeCubicInOut, interpolateObject, scaleLinear } from 'd3';
 import CostBars from '../../../kit/draw/CostBars.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { grouped, plural } from '../../../kit/ui/format.ts';
+import { grouped, plural } from '../../../kit/text/format.ts';
 import { cellsOf, setCount } from './projection.ts';
 import type { bloom } from './scenario.ts';
 

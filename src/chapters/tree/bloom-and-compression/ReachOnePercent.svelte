@@ -2,7 +2,7 @@
 // Exercise: size a Bloom filter for a 1% false positive rate within a byte limit.
 import type { Snippet } from 'svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import BitsPerKey from './BitsPerKey.svelte';
 import { BYTES_MAX, reachesOnePercent, SOLUTION } from './check.ts';
 import ProbeStage from './ProbeStage.svelte';

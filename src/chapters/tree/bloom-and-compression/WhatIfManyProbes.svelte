@@ -2,7 +2,7 @@
 // The start of a filter, and the bits that missing keys find in the whole of it.
 
 import Medium from '../../../kit/draw/Medium.svelte';
-import { grouped, plural } from '../../../kit/ui/format.ts';
+import { grouped, plural } from '../../../kit/text/format.ts';
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
 import { BITS_PER_KEY, QUERIES, RUNS } from './what-if.ts';

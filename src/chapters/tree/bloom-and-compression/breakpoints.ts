@@ -1,6 +1,6 @@
 // The code behind the steps of the Bloom filter figure.
 
-import { type Breakpoints, labeled } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled } from '../../../kit/play/breakpoint.ts';
 
 const QUERY = { path: 'engine/lsm/table/bloom.ts', symbol: 'Bloom.mayContain' };
 const BUILD = { path: QUERY.path, symbol: 'BloomBuilder.finish' };

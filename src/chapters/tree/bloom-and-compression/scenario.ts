@@ -3,7 +3,7 @@
 
 import { boolean, integer, matching } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import { type FilterState, NO_FILTER, projectFilter } from './projection.ts';
 import { events, narrate, percentText } from './story.ts';
 import { ASKED_MAX, type FilterAction, type FilterEvent, FilterWorld, keyOf } from './world.ts';

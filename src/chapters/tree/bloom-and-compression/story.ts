@@ -1,10 +1,10 @@
 // The steps and event descriptions of the Bloom filter figure.
 
 import type { Descriptions } from '../../../kit/events/description.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped, plural } from '../../../kit/ui/format.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
+import { grouped, plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import { type FilterState, type KeyShown, setCount } from './projection.ts';
 import type { FilterAction, FilterEvent, KeyPlaces } from './world.ts';
 

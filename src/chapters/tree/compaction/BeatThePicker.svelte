@@ -1,11 +1,11 @@
 <script lang="ts">
 // Exercise: choose compactions by hand and rewrite fewer bytes than the engine's picker.
 import type { Snippet } from 'svelte';
-import LevelTree from '../../../kit/draw/LevelTree.svelte';
 import FigureExercise from '../../../kit/exercise/FigureExercise.svelte';
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import Sums from '../../../kit/ui/Sums.svelte';
-import { liveTables } from '../../../kit/worlds/projections/levels.ts';
+import LevelTree from '../../../systems/store/draw/LevelTree.svelte';
+import { liveTables } from '../../../systems/store/projections/levels.ts';
 import { BYTES_MAX, beatsThePicker, RUNS_LEFT_MAX, SOLUTION } from './picker-check.ts';
 import { beatThePicker, type PickerState, RUNS_MAX, withOverlapping } from './picker-scenario.ts';
 import { KEYS_OF_PICKER, WRITES } from './picker-world.ts';

@@ -3,9 +3,9 @@
 // output in the row above the stack: the entries that it keeps travel there, and the others fall.
 import { easeCubicInOut, interpolateNumber } from 'd3';
 import { followAction, SCROLLER } from '../../../kit/draw/follow-action.ts';
-import Card from '../../../kit/draw/lsm/Card.svelte';
-import { plural } from '../../../kit/ui/format.ts';
-import type { Row } from '../../../kit/worlds/store/tables.ts';
+import { plural } from '../../../kit/text/format.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
+import type { Row } from '../../../systems/store/tables.ts';
 import { rowCountOf, type Shelf, shelvesBetween } from './merge-layout.ts';
 import { columnPart, type MergeState, snapshotTables } from './merge-projection.ts';
 import { keysOf, MERGE_KEYS, TABLES_MAX } from './merge-world.ts';

@@ -2,7 +2,7 @@
 // One store's levels, with its tables as slabs (slabs.ts). A get is a line through its key.
 import { ramp } from '../../../kit/draw/ramp.ts';
 import { travel } from '../../../kit/draw/travel.svelte.ts';
-import { cssPercent, plural } from '../../../kit/ui/format.ts';
+import { cssPercent, plural } from '../../../kit/text/format.ts';
 import { COPY, slabsBetween } from './slab-motion.ts';
 import { type SideState, tablesAt } from './trees-projection.ts';
 

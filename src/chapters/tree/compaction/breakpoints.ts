@@ -1,7 +1,7 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, labeled, plain } from '../../../kit/code/breakpoint.ts';
-import store from '../../../kit/events/breakpoints/store.ts';
+import { type Breakpoints, labeled, plain } from '../../../kit/play/breakpoint.ts';
+import store from '../../../systems/store/common-breakpoints.ts';
 
 const RETENTION = 'engine/lsm/compaction/retention.ts';
 const TOMBSTONE = {

@@ -3,7 +3,7 @@
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { run, scriptOf } from '../../../kit/play/history.ts';
 import { recorded, recordedLong } from '../../../kit/recorded.ts';
-import { type KeyOrder, measureStore } from '../../../kit/worlds/store/large.ts';
+import { type KeyOrder, measureStore } from '../../../systems/store/large.ts';
 import type { MergeAction } from './merge-world.ts';
 import { spaceOf, type TreesState } from './trees-projection.ts';
 import { compaction, treesAfter } from './trees-scenario.ts';

@@ -1,7 +1,7 @@
 // The state of the compaction page's first figure: the tables, the merge, and the cost of a read.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import { compareKeys } from '../../../kit/worlds/lsm/state.ts';
+import { compareKeys } from '../../../systems/store/lsm/state.ts';
 import { INCREMENT, type MergeEvent, READ_KEY, type SmallTable } from './merge-world.ts';
 
 export interface MergeState {

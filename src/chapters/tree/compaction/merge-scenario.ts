@@ -8,13 +8,13 @@ import {
   oneOf,
   optional,
 } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { capitalize, listText, plural } from '../../../kit/ui/format.ts';
-import { short, word } from '../../../kit/worlds/lsm/words.ts';
-import type { Row } from '../../../kit/worlds/store/tables.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
+import { capitalize, listText, plural } from '../../../kit/text/format.ts';
+import { sentence } from '../../../kit/text/sentence.ts';
+import { short, word } from '../../../systems/store/lsm/words.ts';
+import type { Row } from '../../../systems/store/tables.ts';
 import { columnPart, type MergeState, NO_TABLES, projectMerge } from './merge-projection.ts';
 import {
   type Flush,

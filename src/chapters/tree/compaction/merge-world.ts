@@ -15,15 +15,15 @@ import {
   utf8,
 } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import { compareKeys } from '../../../kit/worlds/lsm/state.ts';
+import { compareKeys } from '../../../systems/store/lsm/state.ts';
 import {
   type LevelsState,
   liveTables,
   NO_LEVELS,
   projectLevels,
-} from '../../../kit/worlds/projections/levels.ts';
-import { type Row, readRows } from '../../../kit/worlds/store/tables.ts';
-import { type ClientOperation, readText, toBatch } from '../../../kit/worlds/store/world.ts';
+} from '../../../systems/store/projections/levels.ts';
+import { type Row, readRows } from '../../../systems/store/tables.ts';
+import { type ClientOperation, readText, toBatch } from '../../../systems/store/world.ts';
 
 /** The keys of the scripted flushes, in order. */
 export const MERGE_KEYS: readonly string[] = ['egg', 'fig', 'ham', 'jam', 'oat', 'pie', 'tea'];

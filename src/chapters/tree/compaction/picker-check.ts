@@ -4,7 +4,7 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import { runCount } from '../../../kit/worlds/projections/levels.ts';
+import { runCount } from '../../../systems/store/projections/levels.ts';
 import { beatThePicker, type PickerState, RUNS_MAX } from './picker-scenario.ts';
 import { leveledResult, type PickerAction, type PickerEvent, WRITES } from './picker-world.ts';
 

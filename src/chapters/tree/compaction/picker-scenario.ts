@@ -5,17 +5,17 @@ import type { EngineEvent, Recorded } from '../../../kit/engine.ts';
 import { tablesText } from '../../../kit/events/store.ts';
 import { integer, listOf } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { sentence } from '../../../kit/text/sentence.ts';
+import { paced } from '../../../systems/store/paced.ts';
 import {
   type LevelsState,
   liveTables,
   NO_LEVELS,
   projectLevels,
   runCount,
-} from '../../../kit/worlds/projections/levels.ts';
-import { paced } from '../../../kit/worlds/store/paced.ts';
+} from '../../../systems/store/projections/levels.ts';
 import { type PickerAction, type PickerEvent, PickerWorld, WRITES } from './picker-world.ts';
 
 export interface PickerState {

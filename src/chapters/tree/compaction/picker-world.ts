@@ -21,7 +21,7 @@ import {
   type LevelsState,
   NO_LEVELS,
   projectLevels,
-} from '../../../kit/worlds/projections/levels.ts';
+} from '../../../systems/store/projections/levels.ts';
 import { keyOf } from './workload.ts';
 
 export type PickerAction =

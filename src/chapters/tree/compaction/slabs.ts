@@ -5,7 +5,7 @@
 //                ================
 //     level 1    [    ][    ][  ]      the tables of a deeper level don't overlap
 
-import type { LevelsState, LevelTable } from '../../../kit/worlds/projections/levels.ts';
+import type { LevelsState, LevelTable } from '../../../systems/store/projections/levels.ts';
 import { numberOf } from './workload.ts';
 
 export interface Slab extends LevelTable {

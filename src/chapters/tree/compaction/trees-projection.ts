@@ -7,7 +7,7 @@ import {
   type LevelTable,
   NO_LEVELS,
   projectLevels,
-} from '../../../kit/worlds/projections/levels.ts';
+} from '../../../systems/store/projections/levels.ts';
 import { type Slab, slabsOf, topOf } from './slabs.ts';
 import { type ClientEvent, POLICIES, type Setup, type TreesEvent } from './trees-world.ts';
 

@@ -4,7 +4,7 @@ import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import { TABLE_EVENTS } from '../../../kit/events/store.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { listText, plural } from '../../../kit/ui/format.ts';
+import { listText, plural } from '../../../kit/text/format.ts';
 import { bytesOf, type TreesState, tablesAt } from './trees-projection.ts';
 import {
   type ClientEvent,

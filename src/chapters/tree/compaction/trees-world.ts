@@ -9,7 +9,7 @@
 
 import { type EngineEvent, MemoryFiles, Store } from '../../../kit/engine.ts';
 import type { Context } from '../../../kit/play/scenario.ts';
-import { toBatch } from '../../../kit/worlds/store/world.ts';
+import { toBatch } from '../../../systems/store/world.ts';
 import { batchOf, keyCountOf, type Workload } from './workload.ts';
 
 export type Policy = 'leveled' | 'tiered';

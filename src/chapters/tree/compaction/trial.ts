@@ -1,10 +1,10 @@
 // The trial of the tombstone rule. It compares the tables and the reads with the store's model.
 
-import type { Failure, Finding, Trial } from '../../../kit/code/trial.ts';
 import { Random } from '../../../kit/engine.ts';
 import type { Run } from '../../../kit/play/history.ts';
-import { expectedAfter } from '../../../kit/worlds/store/expected.ts';
-import type { ClientOperation } from '../../../kit/worlds/store/world.ts';
+import type { Failure, Finding, Trial } from '../../../kit/play/trial.ts';
+import { expectedAfter } from '../../../systems/store/expected.ts';
+import type { ClientOperation } from '../../../systems/store/world.ts';
 import { columnPart, type MergeState, NO_TABLES, projectMerge } from './merge-projection.ts';
 import { merge, PARTIAL_COMPACTION } from './merge-scenario.ts';
 import {

@@ -5,7 +5,7 @@
 import { tablesText } from '../../../kit/events/store.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { durableCopies } from '../../../kit/worlds/store/durable-copies.ts';
+import { durableCopies } from '../../../systems/store/durable-copies.ts';
 import { tablesAfterRestart } from './forecast.ts';
 import ManifestStage from './ManifestStage.svelte';
 import { manifest } from './scenario.ts';

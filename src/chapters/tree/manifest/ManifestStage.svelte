@@ -1,12 +1,13 @@
 <script lang="ts">
 // The stage of the manifest figure: the store's table list, the data that is not synced yet, and the
 // disk, where arrows lead from the manifest to the tables that make up the database.
-import Card from '../../../kit/draw/lsm/Card.svelte';
+
 import Medium from '../../../kit/draw/Medium.svelte';
 import Table from '../../../kit/draw/Table.svelte';
 import { travel } from '../../../kit/draw/travel.svelte.ts';
 import Unsynced from '../../../kit/draw/Unsynced.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
 import type { manifest } from './scenario.ts';
 import { lostBetween, replayTrips, tripsBetween } from './scene.ts';
 import * as view from './view.ts';

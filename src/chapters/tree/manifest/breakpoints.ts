@@ -1,6 +1,6 @@
 // The code behind the steps of the manifest figure.
 
-import { type Breakpoints, labeled, plain } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled, plain } from '../../../kit/play/breakpoint.ts';
 
 const APPLY = { path: 'engine/lsm/manifest/manifest.ts', symbol: 'Manifest.apply' };
 const numbers = (tables: string) => labeled(tables, `${tables}.map(({ number }) => number)`);

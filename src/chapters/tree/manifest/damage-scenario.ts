@@ -3,12 +3,12 @@
 import { parseFileName, type Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import { matching } from '../../../kit/play/action-schema.ts';
-import type { CaptionSource } from '../../../kit/play/caption.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { listText, plural } from '../../../kit/ui/format.ts';
-import { paced } from '../../../kit/worlds/store/paced.ts';
+import type { CaptionSource } from '../../../kit/text/caption.ts';
+import { listText, plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
+import { paced } from '../../../systems/store/paced.ts';
 import { type DamageAction, type DamageEvent, DamageWorld, type Reading } from './damage-world.ts';
 
 interface DamageState {

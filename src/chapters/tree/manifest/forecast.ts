@@ -1,7 +1,7 @@
 // Finds out which tables a restart would use, by opening a store on a copy of the durable files.
 
 import { type EngineEvent, FaultyFiles, Store } from '../../../kit/engine.ts';
-import type { DiskCopy } from '../../../kit/worlds/store/durable-copies.ts';
+import type { DiskCopy } from '../../../systems/store/durable-copies.ts';
 
 export function tablesAfterRestart(copy: DiskCopy): readonly number[] {
   let tables: readonly number[] = [];

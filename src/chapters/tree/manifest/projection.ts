@@ -2,7 +2,7 @@
 // about them.
 
 import type { EngineEvent, Recorded } from '../../../kit/engine.ts';
-import { type FilesState, NO_FILES, projectFiles } from '../../../kit/worlds/projections/files.ts';
+import { type FilesState, NO_FILES, projectFiles } from '../../../systems/disk/projection.ts';
 import type { ManifestEvent } from './world.ts';
 
 export type Phase = 'off' | 'opening' | 'running';

@@ -4,11 +4,11 @@
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import { tablesText } from '../../../kit/events/store.ts';
-import type { CaptionPart } from '../../../kit/play/caption.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { listText, plural } from '../../../kit/ui/format.ts';
-import { paced } from '../../../kit/worlds/store/paced.ts';
-import { tableNumber } from '../../../kit/worlds/store/tables.ts';
+import type { CaptionPart } from '../../../kit/text/caption.ts';
+import { listText, plural } from '../../../kit/text/format.ts';
+import { paced } from '../../../systems/store/paced.ts';
+import { tableNumber } from '../../../systems/store/tables.ts';
 import type { ManifestState } from './projection.ts';
 import { editsOf, tablesOf, unsyncedOf } from './view.ts';
 import type { ClientEvent, ManifestAction, ManifestEvent } from './world.ts';

@@ -6,9 +6,9 @@
 // until the store has read its manifest again.
 
 import { crc32, FaultyFiles, FileHeader, readEdits } from '../../../kit/engine.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { bytesOf, type FileState } from '../../../kit/worlds/projections/files.ts';
-import { readRows } from '../../../kit/worlds/store/tables.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { bytesOf, type FileState } from '../../../systems/disk/projection.ts';
+import { readRows } from '../../../systems/store/tables.ts';
 import type { ManifestState } from './projection.ts';
 
 const KEPT = ['live', 'new', 'pinned'] as const;

@@ -8,7 +8,7 @@
 
 import type { EngineEvent, Scan, Store } from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
-import { AcknowledgedWrites } from '../../../kit/worlds/store/acknowledged.ts';
+import { AcknowledgedWrites } from '../../../systems/store/acknowledged.ts';
 import {
   type ClientOperation,
   cutPower,
@@ -18,7 +18,7 @@ import {
   type StoreFigureEvent,
   type StoreWorld,
   toBatch,
-} from '../../../kit/worlds/store/world.ts';
+} from '../../../systems/store/world.ts';
 
 export type Survival = 'nothing' | 'everything';
 

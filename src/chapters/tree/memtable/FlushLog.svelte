@@ -1,9 +1,9 @@
 <script lang="ts">
 // One or more logs of the memtable figure. The oldest records are only counted if they do not fit.
 import Log from '../../../kit/draw/Log.svelte';
-import Card from '../../../kit/draw/lsm/Card.svelte';
-import { capitalize } from '../../../kit/ui/format.ts';
-import type { Row } from '../../../kit/worlds/store/tables.ts';
+import { capitalize } from '../../../kit/text/format.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
+import type { Row } from '../../../systems/store/tables.ts';
 import type { LogContents } from './projection.ts';
 import { logsText } from './words.ts';
 

@@ -2,16 +2,16 @@
 // The drawing of the memtable figure. It places every part by layout.ts, and inside a step, between
 // its places before and after the step.
 import { easeCubicInOut, easeLinear, interpolateNumber, interpolateObject } from 'd3';
-import Card from '../../../kit/draw/lsm/Card.svelte';
-import Replay from '../../../kit/draw/lsm/Replay.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { ramp } from '../../../kit/draw/ramp.ts';
 import Table from '../../../kit/draw/Table.svelte';
 import { travel } from '../../../kit/draw/travel.svelte.ts';
 import Unsynced from '../../../kit/draw/Unsynced.svelte';
 import { tablesText } from '../../../kit/events/store.ts';
-import { capitalize } from '../../../kit/ui/format.ts';
-import type { Row } from '../../../kit/worlds/store/tables.ts';
+import { capitalize } from '../../../kit/text/format.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
+import Replay from '../../../systems/store/draw/map/Replay.svelte';
+import type { Row } from '../../../systems/store/tables.ts';
 import FlushLog from './FlushLog.svelte';
 import { BAR, type Box, FILE, HEIGHT, layoutOf, logGroupsOf } from './layout.ts';
 import { isHidden, type MemtableState } from './projection.ts';

@@ -1,11 +1,11 @@
 <script lang="ts">
 // A memtable at the moment when a key arrives, above the table that its flush finally produces.
 
-import Card from '../../../kit/draw/lsm/Card.svelte';
 import Medium from '../../../kit/draw/Medium.svelte';
 import Table from '../../../kit/draw/Table.svelte';
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
+import Card from '../../../systems/store/draw/map/Card.svelte';
 import { KEYS, NEW_KEY, RUNS } from './what-if.ts';
 
 const ALL_KEYS = [...KEYS, NEW_KEY].sort();

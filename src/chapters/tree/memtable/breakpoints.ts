@@ -1,7 +1,7 @@
 // The code behind the steps of the memtable figure.
 
-import type { Breakpoints } from '../../../kit/code/breakpoint.ts';
-import store from '../../../kit/events/breakpoints/store.ts';
+import type { Breakpoints } from '../../../kit/play/breakpoint.ts';
+import store from '../../../systems/store/common-breakpoints.ts';
 
 export default {
   'memtable.freeze': store['memtable.freeze'],

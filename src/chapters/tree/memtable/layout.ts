@@ -9,7 +9,7 @@
 //              log 2
 
 import { sum } from 'd3';
-import type { Row } from '../../../kit/worlds/store/tables.ts';
+import type { Row } from '../../../systems/store/tables.ts';
 import type { LogContents, MemtableState } from './projection.ts';
 import { type Shelf, tileId } from './shelves.ts';
 import { rowText } from './words.ts';

@@ -4,9 +4,9 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import type { Probe } from './projection.ts';
 import { FLUSH, memtable, put } from './scenario.ts';
 import type { MemtableAction } from './world.ts';

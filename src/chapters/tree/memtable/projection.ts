@@ -7,7 +7,7 @@
 
 import type { EventOf, Recorded } from '../../../kit/engine.ts';
 import { compareBytes, text, utf8 } from '../../../kit/engine.ts';
-import type { Row } from '../../../kit/worlds/store/tables.ts';
+import type { Row } from '../../../systems/store/tables.ts';
 import type { MemtableFigureEvent } from './world.ts';
 
 export type Write = Pick<Row, 'key' | 'value'>;

@@ -2,10 +2,10 @@
 // store on a copy of the durable files.
 
 import { type EngineEvent, FaultyFiles, Store } from '../../../kit/engine.ts';
-import { nextTask } from '../../../kit/page/idle.ts';
 import { type History, isSame, scriptOf } from '../../../kit/play/history.ts';
-import { plural } from '../../../kit/ui/format.ts';
-import { type DiskCopy, durableCopies } from '../../../kit/worlds/store/durable-copies.ts';
+import { nextTask } from '../../../kit/play/idle.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { type DiskCopy, durableCopies } from '../../../systems/store/durable-copies.ts';
 import { FLUSH, FULL, memtable } from './scenario.ts';
 import { filesText } from './words.ts';
 import type { MemtableAction } from './world.ts';

@@ -3,7 +3,7 @@
 import type { Recorded } from '../../../kit/engine.ts';
 import { anyText, oneOf, optional } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { cutPower, SURVIVALS } from '../../../kit/worlds/store/world.ts';
+import { cutPower, SURVIVALS } from '../../../systems/store/world.ts';
 import { isHidden, type MemtableState, NO_STORE, project } from './projection.ts';
 import { events, narrate } from './story.ts';
 import { KEYS, type MemtableAction, type MemtableFigureEvent, MemtableWorld } from './world.ts';

@@ -1,8 +1,8 @@
 // The moment that the memtable figure draws: a state and, inside a step, the progress of its motion.
 
 import type { Between, RunPlayer } from '../../../kit/play/run-player.svelte.ts';
-import { risingAt } from '../../../kit/worlds/store/replay.ts';
-import type { Row } from '../../../kit/worlds/store/tables.ts';
+import { risingAt } from '../../../systems/store/replay.ts';
+import type { Row } from '../../../systems/store/tables.ts';
 import type { MemtableState } from './projection.ts';
 import type { MemtableAction, MemtableFigureEvent, MemtableWorld } from './world.ts';
 

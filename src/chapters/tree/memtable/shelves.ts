@@ -1,6 +1,6 @@
 // The memtables and tables of the memtable figure as shelves, in the order that a get checks them.
 
-import type { Row } from '../../../kit/worlds/store/tables.ts';
+import type { Row } from '../../../systems/store/tables.ts';
 import { hides, type MemtableContents, type MemtableState, type Probe } from './projection.ts';
 
 /** A short label for each result of checking a memtable or table. */

@@ -1,16 +1,16 @@
 // The steps of the memtable figure and of its exercise, and the descriptions of their own events.
 
 import type { Descriptions } from '../../../kit/events/description.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { capitalize, listText, plural } from '../../../kit/ui/format.ts';
-import { visible, word } from '../../../kit/worlds/lsm/words.ts';
-import { CLIENT_EVENTS } from '../../../kit/worlds/store/client-events.ts';
-import { paced } from '../../../kit/worlds/store/paced.ts';
-import { replayStep } from '../../../kit/worlds/store/replay.ts';
-import type { Row } from '../../../kit/worlds/store/tables.ts';
-import type { ClientEvent } from '../../../kit/worlds/store/world.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
+import { capitalize, listText, plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
+import { CLIENT_EVENTS } from '../../../systems/store/client-events.ts';
+import { visible, word } from '../../../systems/store/lsm/words.ts';
+import { paced } from '../../../systems/store/paced.ts';
+import { replayStep } from '../../../systems/store/replay.ts';
+import type { Row } from '../../../systems/store/tables.ts';
+import type { ClientEvent } from '../../../systems/store/world.ts';
 import { isHidden, type MemtableState } from './projection.ts';
 import type { Phase } from './scene.ts';
 import { shelvesOf, skippedBy } from './shelves.ts';

@@ -10,7 +10,7 @@ import {
   utf8,
 } from '../../../kit/engine.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { readText, toBatch } from '../../../kit/worlds/store/world.ts';
+import { readText, toBatch } from '../../../systems/store/world.ts';
 
 export const KEYS = ['apple', 'grape', 'mango', 'plum'];
 export const NEW_KEY = 'kiwi';

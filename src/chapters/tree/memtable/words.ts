@@ -1,8 +1,8 @@
 // Names of entries and files in the memtable figure.
 
-import { listText } from '../../../kit/ui/format.ts';
-import { visible } from '../../../kit/worlds/lsm/words.ts';
-import type { Row } from '../../../kit/worlds/store/tables.ts';
+import { listText } from '../../../kit/text/format.ts';
+import { visible } from '../../../systems/store/lsm/words.ts';
+import type { Row } from '../../../systems/store/tables.ts';
 
 export const keyText = ({ key, end }: Pick<Row, 'key' | 'end'>): string =>
   end ? `${key} up to ${end}` : visible(key);

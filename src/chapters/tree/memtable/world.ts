@@ -20,14 +20,14 @@ import {
   utf8,
 } from '../../../kit/engine.ts';
 import type { Context, Cut } from '../../../kit/play/scenario.ts';
-import { type Row, readRows } from '../../../kit/worlds/store/tables.ts';
+import { type Row, readRows } from '../../../systems/store/tables.ts';
 import {
   applyStoreAction,
   createStoreWorld,
   type StoreFigureEvent,
   type StoreWorld,
   type Survival,
-} from '../../../kit/worlds/store/world.ts';
+} from '../../../systems/store/world.ts';
 
 /** The memtable size limit. The engine's default is 4 MiB. */
 export const MEMTABLE_BYTES = 256;

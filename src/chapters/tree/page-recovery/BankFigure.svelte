@@ -3,7 +3,7 @@
 import { Player, type PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';
-import { actingInOrder } from '../../../kit/worlds/sqlite/in-order.ts';
+import { actingInOrder } from '../../../systems/sql/sqlite/in-order.ts';
 import BankView from './BankView.svelte';
 import { set } from './histories.ts';
 import { journal, overwrite, wal } from './scenario.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
 // The accounts' pages in memory, in the journal or log, and in the database file.
 import Log from '../../../kit/draw/Log.svelte';
-import Card from '../../../kit/draw/lsm/Card.svelte';
-import PageBox from '../../../kit/draw/sqlite/PageBox.svelte';
-import PageMap from '../../../kit/draw/sqlite/PageMap.svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import PageBox from '../../../systems/sql/draw/sqlite/PageBox.svelte';
+import PageMap from '../../../systems/sql/draw/sqlite/PageMap.svelte';
+import Card from '../../../systems/store/draw/map/Card.svelte';
 import type { journal } from './scenario.ts';
 import { AMOUNT, BALANCES, copiesBetween, type Slot, shownRange, slotsOf, TOTAL } from './state.ts';
 import { dollars } from './story.ts';

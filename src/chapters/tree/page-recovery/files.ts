@@ -5,8 +5,8 @@
 //     write-ahead log    header: magic, …, salt, checksum
 //                        frame:  page number, commit flag, salt, checksum, new page
 
-import { type Call, DATABASE, type RecordingDisk } from '../../../kit/worlds/sqlite/disk.ts';
-import { decodePage, pageOf } from '../../../kit/worlds/sqlite/page.ts';
+import { type Call, DATABASE, type RecordingDisk } from '../../../systems/sql/sqlite/disk.ts';
+import { decodePage, pageOf } from '../../../systems/sql/sqlite/page.ts';
 import type { FileCall, Files, Log, Slot } from './state.ts';
 
 /** A page spans two sectors of 512 bytes, so a power cut can tear it. */

@@ -4,7 +4,7 @@
 import recorded from '../../../../content/recorded/sqlite/page-recovery.json' with { type: 'json' };
 import { oneOf } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { type Recording, type Replay, Results } from '../../../kit/worlds/sqlite/replay.ts';
+import { type Recording, type Replay, Results } from '../../../systems/sql/sqlite/replay.ts';
 import { CHECKPOINT, SETUPS, TRANSFER } from './histories.ts';
 import {
   type Action,

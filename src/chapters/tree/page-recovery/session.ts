@@ -4,9 +4,9 @@
 // then rewinds the disk to the chosen event, and a restart opens what survives in a new connection.
 
 import type { Database } from '@sqlite.org/sqlite-wasm';
-import { type Call, DATABASE, type Fate, RecordingDisk } from '../../../kit/worlds/sqlite/disk.ts';
-import type { Machine } from '../../../kit/worlds/sqlite/machine.ts';
-import { decodePage, type Page } from '../../../kit/worlds/sqlite/page.ts';
+import { type Call, DATABASE, type Fate, RecordingDisk } from '../../../systems/sql/sqlite/disk.ts';
+import type { Machine } from '../../../systems/sql/sqlite/machine.ts';
+import { decodePage, type Page } from '../../../systems/sql/sqlite/page.ts';
 import { decodeFiles, describeCall, PAGE_BYTES, slotAt, WAL } from './files.ts';
 import {
   type Action,

@@ -2,8 +2,8 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Cut } from '../../../kit/play/scenario.ts';
-import type { Call } from '../../../kit/worlds/sqlite/disk.ts';
-import type { Page } from '../../../kit/worlds/sqlite/page.ts';
+import type { Call } from '../../../systems/sql/sqlite/disk.ts';
+import type { Page } from '../../../systems/sql/sqlite/page.ts';
 
 /** Two accounts share each leaf, so Ann and Bob are in different pages. */
 export const BALANCES = { Ann: 500, Max: 200, Bob: 100, Sue: 200 };

@@ -3,9 +3,9 @@
 
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped, listText, plural } from '../../../kit/ui/format.ts';
-import type { Page } from '../../../kit/worlds/sqlite/page.ts';
-import { paced } from '../../../kit/worlds/store/paced.ts';
+import { grouped, listText, plural } from '../../../kit/text/format.ts';
+import type { Page } from '../../../systems/sql/sqlite/page.ts';
+import { paced } from '../../../systems/store/paced.ts';
 import {
   type Action,
   AMOUNT,

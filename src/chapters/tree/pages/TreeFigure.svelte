@@ -1,14 +1,14 @@
 <script lang="ts">
 // Figure: lookups and inserts in a SQLite table, with the reader's own keys.
 
-import PageBox from '../../../kit/draw/sqlite/PageBox.svelte';
-import PageMap from '../../../kit/draw/sqlite/PageMap.svelte';
 import { Player, type PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { cssPercent, grouped, plural, sizeText } from '../../../kit/text/format.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { cssPercent, grouped, plural, sizeText } from '../../../kit/ui/format.ts';
 import Prose from '../../../kit/ui/Prose.svelte';
 import { TypedValue } from '../../../kit/ui/typed-value.svelte.ts';
-import { actingInOrder } from '../../../kit/worlds/sqlite/in-order.ts';
+import PageBox from '../../../systems/sql/draw/sqlite/PageBox.svelte';
+import PageMap from '../../../systems/sql/draw/sqlite/PageMap.svelte';
+import { actingInOrder } from '../../../systems/sql/sqlite/in-order.ts';
 import { suggestionAfter } from './histories.ts';
 import { KEY_MAX, largeTree, pageTree } from './scenario.ts';
 import {

@@ -2,8 +2,8 @@
 // The pages of a file, arranged as the tree that their pointers form. The keys lie above the leaves
 // in a separate layer, so that a key can travel to another page.
 
-import PageBox from '../../../kit/draw/sqlite/PageBox.svelte';
-import { cssPercent, grouped } from '../../../kit/ui/format.ts';
+import { cssPercent, grouped } from '../../../kit/text/format.ts';
+import PageBox from '../../../systems/sql/draw/sqlite/PageBox.svelte';
 import {
   type Box,
   boxesOf,

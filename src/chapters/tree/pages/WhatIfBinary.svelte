@@ -1,7 +1,7 @@
 <script lang="ts">
 // The path of one lookup down a tree, with a line to each child of the nodes that it reads.
 
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
 import { LARGE_ROWS } from './state.ts';

@@ -3,7 +3,7 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
 import { type Action, LEAF_ROWS, type PagesEvent, type PagesState } from './state.ts';
 
 export function fillsLeaves({ entries }: HistoryResult<Action, PagesState, PagesEvent>): Verdict {

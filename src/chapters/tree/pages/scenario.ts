@@ -3,8 +3,8 @@
 import recorded from '../../../../content/recorded/sqlite/pages.json' with { type: 'json' };
 import { integer, oneOf } from '../../../kit/play/action-schema.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
-import { grouped } from '../../../kit/ui/format.ts';
-import { type Recording, type Replay, Results } from '../../../kit/worlds/sqlite/replay.ts';
+import { grouped } from '../../../kit/text/format.ts';
+import { type Recording, type Replay, Results } from '../../../systems/sql/sqlite/replay.ts';
 import { open, STORIES } from './histories.ts';
 import {
   type Action,

@@ -2,9 +2,9 @@
 
 import type { Database } from '@sqlite.org/sqlite-wasm';
 import { Random } from '../../../kit/engine.ts';
-import { DATABASE, type RecordingDisk } from '../../../kit/worlds/sqlite/disk.ts';
-import type { Machine } from '../../../kit/worlds/sqlite/machine.ts';
-import { pageBytesOf, pageOf } from '../../../kit/worlds/sqlite/page.ts';
+import { DATABASE, type RecordingDisk } from '../../../systems/sql/sqlite/disk.ts';
+import type { Machine } from '../../../systems/sql/sqlite/machine.ts';
+import { pageBytesOf, pageOf } from '../../../systems/sql/sqlite/page.ts';
 import {
   type Action,
   CACHE_PAGES,

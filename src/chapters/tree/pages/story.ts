@@ -3,7 +3,7 @@
 import type { Recorded } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped, listText, plural } from '../../../kit/ui/format.ts';
+import { grouped, listText, plural } from '../../../kit/text/format.ts';
 import {
   type Action,
   type Insertion,

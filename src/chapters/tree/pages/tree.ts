@@ -1,6 +1,6 @@
 // Reads the B-tree of a database file's only table, and selects the part that a figure draws.
 
-import { type Page, pageOf } from '../../../kit/worlds/sqlite/page.ts';
+import { type Page, pageOf } from '../../../systems/sql/sqlite/page.ts';
 import { type Excerpt, LEAF_ROWS, type Level } from './state.ts';
 
 /** A table's root keeps its page number when the tree grows. */

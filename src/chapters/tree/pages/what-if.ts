@@ -1,9 +1,9 @@
 // Looks up one row in a balanced binary tree, and in SQLite with two page sizes.
 
 import { recorded } from '../../../kit/recorded.ts';
-import { DATABASE } from '../../../kit/worlds/sqlite/disk.ts';
-import { Machine } from '../../../kit/worlds/sqlite/machine.ts';
-import { pageOf } from '../../../kit/worlds/sqlite/page.ts';
+import { DATABASE } from '../../../systems/sql/sqlite/disk.ts';
+import { Machine } from '../../../systems/sql/sqlite/machine.ts';
+import { pageOf } from '../../../systems/sql/sqlite/page.ts';
 import { diskWithTable } from './session.ts';
 import { LARGE_ROWS } from './state.ts';
 import { numbersByLevel, positionOf } from './tree.ts';

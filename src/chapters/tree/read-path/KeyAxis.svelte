@@ -1,7 +1,7 @@
 <script lang="ts">
 // The key axis. An invisible slider covers it, so the key's card can be dragged or moved by keyboard.
-import Card from '../../../kit/draw/lsm/Card.svelte';
-import { ORDERS, orderKey } from '../../../kit/worlds/reads/world.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
+import { ORDERS, orderKey } from '../../../systems/store/reads/world.ts';
 import { orderAt } from './layout.ts';
 
 let { key, ondrag }: { key: string; ondrag: ((key: string) => void) | undefined } = $props();

@@ -1,14 +1,15 @@
 <script lang="ts">
 // The store's runs on one key axis, newest on top. The key's card falls through the memtables and past
 // the filters, which are in memory too. A block that it needs rises from the disk into a tray.
-import Card from '../../../kit/draw/lsm/Card.svelte';
-import FilterGate from '../../../kit/draw/lsm/FilterGate.svelte';
-import { hueOf } from '../../../kit/draw/lsm/layout.ts';
+
 import Medium from '../../../kit/draw/Medium.svelte';
 import { travel } from '../../../kit/draw/travel.svelte.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { cssPercent, plural } from '../../../kit/ui/format.ts';
-import { costOf } from '../../../kit/worlds/reads/projection.ts';
+import { cssPercent, plural } from '../../../kit/text/format.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
+import FilterGate from '../../../systems/store/draw/map/FilterGate.svelte';
+import { hueOf } from '../../../systems/store/draw/map/layout.ts';
+import { costOf } from '../../../systems/store/reads/projection.ts';
 import KeyAxis from './KeyAxis.svelte';
 import { type LevelRow, layoutLevels, placeOfKey, statusOf, stopOf } from './layout.ts';
 import { KEYS, type readPath } from './scenario.ts';

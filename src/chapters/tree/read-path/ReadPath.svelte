@@ -10,7 +10,7 @@ await prepare(readPath);
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import KeyActions from '../../../kit/ui/KeyActions.svelte';
-import { KEY_CHARACTERS_MAX } from '../../../kit/worlds/reads/members.ts';
+import { KEY_CHARACTERS_MAX } from '../../../systems/store/reads/members.ts';
 import Levels from './Levels.svelte';
 
 const player = new Player(readPath);

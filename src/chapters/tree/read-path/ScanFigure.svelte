@@ -1,9 +1,10 @@
 <script lang="ts">
 // The scan figure: a table with a column per sorted run and a row per key. The cursors move down
 // their columns, and the one with the smallest entry advances next.
-import Card from '../../../kit/draw/lsm/Card.svelte';
+
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
+import Card from '../../../systems/store/draw/map/Card.svelte';
 import { runOf, VERSIONS, verdictOn } from './scan-projection.ts';
 import { mergeScan } from './scan-scenario.ts';
 import { MERGE_KEYS, NEWEST, RUNS, type Version } from './scan-world.ts';

@@ -4,8 +4,8 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import { costOf } from '../../../kit/worlds/reads/projection.ts';
-import type { ReadAction } from '../../../kit/worlds/reads/world.ts';
+import { costOf } from '../../../systems/store/reads/projection.ts';
+import type { ReadAction } from '../../../systems/store/reads/world.ts';
 import { get, KEYS, readPath, scanOne } from './scenario.ts';
 
 /** Opens the store with an empty cache that is large enough for every block. */

@@ -2,7 +2,7 @@
 
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import type { ReadAction } from '../../../kit/worlds/reads/world.ts';
+import type { ReadAction } from '../../../systems/store/reads/world.ts';
 import type { MergeAction } from './scan-world.ts';
 import { readPath } from './scenario.ts';
 

@@ -6,13 +6,13 @@
 //     level 2       | [ | ][ | | ][ |  ]       one row: its tables are disjoint
 //                            ^ the key
 
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
 import type {
   AskedPlace,
   Reading,
   ReadState,
   Touched,
-} from '../../../kit/worlds/reads/projection.ts';
+} from '../../../systems/store/reads/projection.ts';
 import {
   COUNTER,
   type Layer,
@@ -21,7 +21,7 @@ import {
   ORDERS,
   orderKey,
   type TablePlan,
-} from '../../../kit/worlds/reads/world.ts';
+} from '../../../systems/store/reads/world.ts';
 
 export interface BlockBox {
   readonly key: string;

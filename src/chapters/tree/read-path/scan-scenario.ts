@@ -3,9 +3,9 @@
 
 import { boolean, integer, oneOf } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { plural } from '../../../kit/ui/format.ts';
+import { plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import {
   type MergeState,
   NO_MERGE,

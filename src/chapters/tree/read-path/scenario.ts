@@ -1,19 +1,19 @@
 // The scenario of the read path figure, which follows single gets.
 
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { capitalize, plural } from '../../../kit/ui/format.ts';
-import { costText, OPEN, READ_MEMBERS, whenOpen } from '../../../kit/worlds/reads/members.ts';
-import { costOf, type Reading, type ReadState } from '../../../kit/worlds/reads/projection.ts';
+import { capitalize, plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
+import { paced } from '../../../systems/store/paced.ts';
+import { costText, OPEN, READ_MEMBERS, whenOpen } from '../../../systems/store/reads/members.ts';
+import { costOf, type Reading, type ReadState } from '../../../systems/store/reads/projection.ts';
 import {
   COUNTER,
   orderKey,
   type ReadAction,
   type ReadEvent,
   ReadWorld,
-} from '../../../kit/worlds/reads/world.ts';
-import { paced } from '../../../kit/worlds/store/paced.ts';
+} from '../../../systems/store/reads/world.ts';
 import { layoutLevels } from './layout.ts';
 
 /** Keys that the page refers to. */

@@ -1,14 +1,14 @@
 // The trial of the lookup order. It compares the result of every get with the store's model.
 
-import type { Failure, Trial } from '../../../kit/code/trial.ts';
 import { type Random, StoreModel, utf8 } from '../../../kit/engine.ts';
 import type { Run } from '../../../kit/play/history.ts';
-import { OPEN } from '../../../kit/worlds/reads/members.ts';
+import type { Failure, Trial } from '../../../kit/play/trial.ts';
+import { OPEN } from '../../../systems/store/reads/members.ts';
 import {
   NOTHING_READ,
   projectReads,
   type ReadState,
-} from '../../../kit/worlds/reads/projection.ts';
+} from '../../../systems/store/reads/projection.ts';
 import {
   COUNTER,
   EXISTING_ORDERS,
@@ -21,7 +21,7 @@ import {
   type ReadEvent,
   type ReadWorld,
   valueText,
-} from '../../../kit/worlds/reads/world.ts';
+} from '../../../systems/store/reads/world.ts';
 import { layoutLevels } from './layout.ts';
 import { get, KEYS, readPath } from './scenario.ts';
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 // A large skip list as one line per level, on which the path of a search forms a staircase. Below
 // it is a linked list of the same keys, on the same scale.
-import { cssPercent, grouped } from '../../../kit/ui/format.ts';
+import { cssPercent, grouped } from '../../../kit/text/format.ts';
 import type { LargeSearch } from './large.ts';
 import { comparisons, type ListState } from './projection.ts';
 

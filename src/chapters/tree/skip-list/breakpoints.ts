@@ -1,6 +1,6 @@
 // The code that the steps of the opening figure are about.
 
-import { type Breakpoints, labeled, plain, type Watch } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled, plain, type Watch } from '../../../kit/play/breakpoint.ts';
 
 const LIST = 'engine/lsm/memtable/shared-skip-list.ts';
 const SEARCH = { path: LIST, symbol: 'SharedSkipList.#search' };

@@ -2,7 +2,7 @@
 
 import { codeOf, offsetOf, utf8 } from '../../../kit/engine.ts';
 import { resultOfRun } from '../../../kit/exercise/history.ts';
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import { type LargeSize, searchLarge } from './large.ts';
 import { comparisons } from './projection.ts';
 import { HEIGHTS, SEARCH, skipList } from './scenario.ts';

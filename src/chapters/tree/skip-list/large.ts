@@ -1,7 +1,7 @@
 // One search in a skip list that is too large to draw node by node, summarized per level.
 
-import { isWatched } from '../../../kit/code/watch.ts';
 import { KIND_PUT, NO_NODE, SEQUENCE_MAX, SharedSkipList } from '../../../kit/engine.ts';
+import { isWatched } from '../../../tools/code/watch.ts';
 
 export const LARGE_SIZES = [1000, 100_000] as const;
 export type LargeSize = (typeof LARGE_SIZES)[number];

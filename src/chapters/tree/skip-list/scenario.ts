@@ -4,7 +4,7 @@
 import { Random } from '../../../kit/engine.ts';
 import { anyText, integer, listOf, oneOf } from '../../../kit/play/action-schema.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import { LARGE_SIZES } from './large.ts';
 import { type ListState, NO_LIST, projectList } from './projection.ts';
 import { events, narrate } from './story.ts';

@@ -2,17 +2,17 @@
 
 import { utf8 } from '../../../kit/engine.ts';
 import type { Descriptions } from '../../../kit/events/description.ts';
-import type { Caption, CaptionSource } from '../../../kit/play/caption.ts';
-import { GLANCE_MS } from '../../../kit/play/caption.ts';
 import { fullCaption } from '../../../kit/play/full.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import {
   endOfDraft,
   type Passage,
   type StepDraft,
   type StepDrafts,
 } from '../../../kit/play/steps.ts';
-import { capitalize, grouped, plural } from '../../../kit/ui/format.ts';
+import type { Caption, CaptionSource } from '../../../kit/text/caption.ts';
+import { GLANCE_MS } from '../../../kit/text/caption.ts';
+import { capitalize, grouped, plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import type { LargeSearch } from './large.ts';
 import {
   comparisons,

@@ -3,11 +3,11 @@
 
 import type { Recorded } from '../../../kit/engine.ts';
 import { oneOf } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
-import { LOST } from '../../../kit/play/concepts.ts';
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
+import { LOST } from '../../../kit/text/concepts.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import {
   NEW_NODES,
   type NextOperations,

@@ -2,15 +2,15 @@
 // The opening stage of the table lookup figure. The key's card moves along one lane in memory: through
 // the filter, below the index, and then above the one block that has risen from the disk.
 import { cubicInOut } from 'svelte/easing';
-import Card from '../../../kit/draw/lsm/Card.svelte';
-import FilterGate from '../../../kit/draw/lsm/FilterGate.svelte';
-import { hueOf } from '../../../kit/draw/lsm/layout.ts';
 import Medium from '../../../kit/draw/Medium.svelte';
 import { rove } from '../../../kit/draw/roving.ts';
 import Table from '../../../kit/draw/Table.svelte';
 import { travel } from '../../../kit/draw/travel.svelte.ts';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
-import { cssPercent, grouped, sizeText } from '../../../kit/ui/format.ts';
+import { cssPercent, grouped, sizeText } from '../../../kit/text/format.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
+import FilterGate from '../../../systems/store/draw/map/FilterGate.svelte';
+import { hueOf } from '../../../systems/store/draw/map/layout.ts';
 import { largeTable } from './large.ts';
 import { sizeOf, type TableState } from './projection.ts';
 import { FIRST_KEY, type tableLookup } from './scenario.ts';

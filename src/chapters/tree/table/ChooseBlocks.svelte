@@ -2,7 +2,7 @@
 // Exercise: choose a block size that keeps both the compressed table and each lookup's read small.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import { grouped } from '../../../kit/ui/format.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import Compression from './Compression.svelte';
 import {
   chooseBlocks,

@@ -3,8 +3,8 @@
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import { rerunWith } from '../../../kit/play/settings.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import Figure, { type FigureOverrides } from '../../../kit/ui/Figure.svelte';
-import { grouped } from '../../../kit/ui/format.ts';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import CompressionStage from './CompressionStage.svelte';
 import { compression } from './compression-scenario.ts';

@@ -3,7 +3,7 @@
 // bars on the same scale.
 import Medium from '../../../kit/draw/Medium.svelte';
 import Table from '../../../kit/draw/Table.svelte';
-import { cssPercent, grouped } from '../../../kit/ui/format.ts';
+import { cssPercent, grouped } from '../../../kit/text/format.ts';
 import { dataBytes, isRaw, type TablesState } from './compression-projection.ts';
 import { BLOCK_BYTES } from './compression-world.ts';
 

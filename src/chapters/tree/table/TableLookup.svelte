@@ -2,8 +2,8 @@
 // The table lookup figure, which shows the parts of a table file that are read to find one key.
 
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
+import { grouped } from '../../../kit/text/format.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
-import { grouped } from '../../../kit/ui/format.ts';
 import KeyActions from '../../../kit/ui/KeyActions.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import SelectField from '../../../kit/ui/SelectField.svelte';

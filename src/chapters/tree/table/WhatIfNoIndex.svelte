@@ -3,7 +3,7 @@
 
 import CostBars from '../../../kit/draw/CostBars.svelte';
 import Table from '../../../kit/draw/Table.svelte';
-import { cssPercent, grouped, plural } from '../../../kit/ui/format.ts';
+import { cssPercent, grouped, plural } from '../../../kit/text/format.ts';
 import { outcome, type Position } from '../../../kit/what-if/position.ts';
 import WhatIf from '../../../kit/what-if/WhatIf.svelte';
 import { ROW_BYTES, RUNS } from './what-if.ts';

@@ -1,6 +1,6 @@
 // The code behind the steps of a lookup.
 
-import { type Breakpoints, labeled } from '../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled } from '../../../kit/play/breakpoint.ts';
 
 const FIND = { path: 'engine/lsm/table/table.ts', symbol: 'Table.find' };
 const FILE = 'engine/lsm/table/table-file.ts';

@@ -1,11 +1,11 @@
 // The scenario of the compression figure, which compares an uncompressed and a compressed table.
 
 import { matching, oneOf, optional } from '../../../kit/play/action-schema.ts';
-import type { Caption } from '../../../kit/play/caption.ts';
 import { defineScenario } from '../../../kit/play/scenario.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped, plural } from '../../../kit/ui/format.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
+import { grouped, plural } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import {
   dataBytes,
   isRaw,

@@ -3,7 +3,7 @@
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import type { PredictionDeclaration } from '../../../kit/exercise/prediction.ts';
 import { linkToRun } from '../../../kit/play/show-run.ts';
-import { sizeText } from '../../../kit/ui/format.ts';
+import { sizeText } from '../../../kit/text/format.ts';
 import { largeTable } from './large.ts';
 import { getStored, tableLookup } from './scenario.ts';
 

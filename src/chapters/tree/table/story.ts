@@ -1,11 +1,11 @@
 // The steps and event descriptions of the table lookup figure.
 
 import type { Descriptions } from '../../../kit/events/description.ts';
-import type { Caption, CaptionPart } from '../../../kit/play/caption.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
-import { grouped, sizeText } from '../../../kit/ui/format.ts';
-import { paced } from '../../../kit/worlds/store/paced.ts';
+import type { Caption, CaptionPart } from '../../../kit/text/caption.ts';
+import { grouped, sizeText } from '../../../kit/text/format.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
+import { paced } from '../../../systems/store/paced.ts';
 import { sizeOf, type TableState } from './projection.ts';
 import type { Order } from './search.ts';
 import type { LookupEvent, TableAction, TableFigureEvent } from './world.ts';

@@ -3,7 +3,7 @@
 
 import { SEQUENCE_MAX, Table, utf8 } from '../../../kit/engine.ts';
 import { recorded } from '../../../kit/recorded.ts';
-import { readRows } from '../../../kit/worlds/store/tables.ts';
+import { readRows } from '../../../systems/store/tables.ts';
 import { LARGE_NAME, LARGE_NUMBER, writeTable } from './large.ts';
 
 const keyOf = (number: number) => `order/${String(number).padStart(10, '0')}`;

@@ -2,7 +2,7 @@
 // Places the panel of an incident above the cluster, or beside it on a wide screen.
 import type { Snippet } from 'svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
-import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
+import type { DatabaseAction } from '../../../systems/database/actions.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import type { Incident } from './incidents.ts';
 

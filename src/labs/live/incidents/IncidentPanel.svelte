@@ -5,7 +5,7 @@ import { onMount } from 'svelte';
 import { progress } from '../../../kit/exercise/progress-store.svelte.ts';
 import LiveButton from '../../../kit/ui/LiveButton.svelte';
 import Prose from '../../../kit/ui/Prose.svelte';
-import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
+import type { DatabaseAction } from '../../../systems/database/actions.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { driverOf, type Report } from './incident-driver.ts';
 import type { Incident } from './incidents.ts';

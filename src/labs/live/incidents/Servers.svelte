@@ -1,7 +1,7 @@
 <script lang="ts">
 // The dashboard of an incident: what each server and the application measured in the last second.
 // It is the same for every incident, and highlights nothing, so the diagnosis is the reader's.
-import { machineName } from '../../../kit/draw/cluster/names.ts';
+import { machineName } from '../../../kit/text/names.ts';
 import type { Report } from './incident-driver.ts';
 
 let { report }: { report: Report } = $props();

@@ -16,7 +16,7 @@ import {
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../../kit/engine.ts';
-import type { DatabaseWorld } from '../../../kit/worlds/database/world.ts';
+import type { DatabaseWorld } from '../../../systems/database/world.ts';
 
 export const ACCOUNTS = 8;
 

@@ -6,9 +6,9 @@
 // that a phone can simulate.
 
 import { accountKey, FIRST_CLIENT } from '../../../kit/engine.ts';
-import type { Sample } from '../../../kit/worlds/database/meter.ts';
-import type { DatabaseOptions, DatabaseWorld } from '../../../kit/worlds/database/world.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import type { Sample } from '../../../systems/database/meter.ts';
+import type { DatabaseOptions, DatabaseWorld } from '../../../systems/database/world.ts';
 import type { LiveSetup } from '../run/setup.ts';
 import { ACCOUNTS, type Policy } from './application.ts';
 import {

@@ -1,9 +1,9 @@
 // The faults that leave any cluster less able to survive a failure, whatever its incident was.
 
-import { machineName } from '../../../kit/draw/cluster/names.ts';
 import { accountKey } from '../../../kit/engine.ts';
-import { listText } from '../../../kit/ui/format.ts';
-import type { DatabaseWorld } from '../../../kit/worlds/database/world.ts';
+import { listText } from '../../../kit/text/format.ts';
+import { machineName } from '../../../kit/text/names.ts';
+import type { DatabaseWorld } from '../../../systems/database/world.ts';
 import { ACCOUNTS } from './application.ts';
 import type { Monitor } from './monitor.ts';
 

@@ -1,7 +1,7 @@
 // A hot range: nearly all reads go to one range, whose three servers run out of CPU.
 
 import { accountKey } from '../../../kit/engine.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
 import { COORDINATORS, POLICY, RACK_1, RACK_2 } from './cluster.ts';
 import { namesOf } from './damage.ts';
 import type { IncidentDefinition } from './incident.ts';

@@ -4,8 +4,8 @@
 //     start ── healthy ──> fault ── symptoms ──> alert ── the reader's changes ──> restored
 
 import type { Random, WorldEvent } from '../../../kit/engine.ts';
-import type { DatabaseWorld, Driver } from '../../../kit/worlds/database/world.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import type { DatabaseWorld, Driver } from '../../../systems/database/world.ts';
 import { ACCOUNTS, Application, type Policy, type Traffic } from './application.ts';
 import { damageOf } from './damage.ts';
 import { type Checks, check, type Targets } from './judge.ts';

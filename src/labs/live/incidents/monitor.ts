@@ -8,8 +8,8 @@ import {
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../../kit/engine.ts';
-import type { DatabaseWorld } from '../../../kit/worlds/database/world.ts';
-import { isClient } from '../../../kit/worlds/nodes.ts';
+import { isClient } from '../../../kit/text/nodes.ts';
+import type { DatabaseWorld } from '../../../systems/database/world.ts';
 import type { Outcomes } from './application.ts';
 
 export const INTERVAL_TICKS = 100 * TICKS_PER_MS;

@@ -1,7 +1,7 @@
 // Carries out changes to the range map that take several steps, as an operator's script would.
 
 import { FIRST_CLIENT, TICKS_PER_MS, type WorldEvent } from '../../../kit/engine.ts';
-import type { DatabaseWorld } from '../../../kit/worlds/database/world.ts';
+import type { DatabaseWorld } from '../../../systems/database/world.ts';
 
 type Change =
   | { readonly split: string }

@@ -1,6 +1,6 @@
 // A one-way partition: the leader hears three storage servers, but they cannot hear the leader.
 
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
 import { FIRST_LEADER, MIDDLE, POLICY, RACK_1, RACK_2 } from './cluster.ts';
 import { namesOf } from './damage.ts';
 import type { IncidentDefinition } from './incident.ts';

@@ -2,7 +2,7 @@
 // and none of them knows whether it will help. Each incident adds its own explanation.
 
 import { TRANSFER_LEADERSHIP } from '../../../kit/engine.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
 import type { Policy } from './application.ts';
 import type { Remedy } from './cluster.ts';
 import { namesOf } from './damage.ts';

@@ -1,6 +1,6 @@
 // A retry storm: a brief stall causes timeouts, and their retries keep the servers overloaded.
 
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
 import { POLICY, RACK_1 } from './cluster.ts';
 import type { IncidentDefinition } from './incident.ts';
 import type { Report } from './incident-driver.ts';

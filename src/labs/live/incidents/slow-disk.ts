@@ -1,6 +1,6 @@
 // A slow leader disk. A storage server's disk is even slower, but no request waits for that one.
 
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
 import { COORDINATORS, FIRST_LEADER, POLICY, RACK_1 } from './cluster.ts';
 import { slowDiskRisk } from './damage.ts';
 import type { IncidentDefinition } from './incident.ts';

@@ -7,10 +7,10 @@
 //                           │      └─ targets missed for too long ────> failed
 //                           └── any further action
 
-import { machineName } from '../../../kit/draw/cluster/names.ts';
-import { listText, plural } from '../../../kit/ui/format.ts';
-import { type DatabaseAction, databaseLabel } from '../../../kit/worlds/database/actions.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { listText, plural } from '../../../kit/text/format.ts';
+import { machineName } from '../../../kit/text/names.ts';
+import { ms } from '../../../kit/text/time.ts';
+import { type DatabaseAction, databaseLabel } from '../../../systems/database/actions.ts';
 import type { TimedAction } from '../run/live-run.ts';
 import type { Remedy } from './cluster.ts';
 import type { Report } from './incident-driver.ts';

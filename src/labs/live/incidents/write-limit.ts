@@ -1,7 +1,7 @@
 // Write throughput that more storage servers do not raise, because the leader is out of CPU.
 
 import { FIRST_CLIENT } from '../../../kit/engine.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
 import { COORDINATORS, MIDDLE, POLICY, RACK_1, RACK_2 } from './cluster.ts';
 import type { IncidentDefinition } from './incident.ts';
 import { cpuOf, doubleCpu, setPolicy, setSyncTime, TRANSFER } from './remedies.ts';

@@ -1,7 +1,7 @@
 // The browser console's access to a live run. It is loaded on first use.
 
-import type { LiveAccess } from '../../../kit/console/live-access.ts';
-import { databaseLabel } from '../../../kit/worlds/database/actions.ts';
+import type { LiveAccess } from '../../../kit/play/live-access.ts';
+import { databaseLabel } from '../../../systems/database/actions.ts';
 import { liveLink, parseAction } from './live-link.ts';
 import type { LiveRun } from './live-run.ts';
 

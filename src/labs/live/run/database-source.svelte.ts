@@ -1,9 +1,9 @@
 // The source of the live cluster's frames: a run in the page, and the branches that the reader has
 // left. The run moves backward by replaying its history in a new run.
 
-import type { LiveAccess } from '../../../kit/console/live-access.ts';
+import type { LiveAccess } from '../../../kit/play/live-access.ts';
 import type { LiveSource } from '../../../kit/play/live-player.svelte.ts';
-import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
+import type { DatabaseAction } from '../../../systems/database/actions.ts';
 import { actionName } from '../view/faults.ts';
 import type { LiveMoment } from './live-link.ts';
 import type { Frame, SampledFrame } from './live-run.ts';

@@ -5,8 +5,8 @@
 
 import { DATABASE_BEHAVIOR_VERSION, LINK_TICKS_MAX } from '../../../kit/engine.ts';
 import { decodeLink, encodeLink, type Opened } from '../../../kit/play/link.ts';
-import { type DatabaseAction, parseDatabaseAction } from '../../../kit/worlds/database/actions.ts';
-import type { DatabaseScenario } from '../../../kit/worlds/database/scenario.ts';
+import { type DatabaseAction, parseDatabaseAction } from '../../../systems/database/actions.ts';
+import type { DatabaseScenario } from '../../../systems/database/scenario.ts';
 import type { LiveHistory, TimedAction } from './live-run.ts';
 import type { LiveSetup } from './setup.ts';
 

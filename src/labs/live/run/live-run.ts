@@ -11,15 +11,11 @@
 // 4. Time only moves forward. To rewind, replay the history in a new run.
 
 import { databaseNodes, Random, type Recorded } from '../../../kit/engine.ts';
-import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
-import { Meter, type Sample } from '../../../kit/worlds/database/meter.ts';
-import { type DatabaseState, databaseProjection } from '../../../kit/worlds/database/state.ts';
-import {
-  projectTransfers,
-  type Transfer,
-  withOrder,
-} from '../../../kit/worlds/database/transfers.ts';
-import { DatabaseWorld, type DatabaseWorldEvent } from '../../../kit/worlds/database/world.ts';
+import type { DatabaseAction } from '../../../systems/database/actions.ts';
+import { Meter, type Sample } from '../../../systems/database/meter.ts';
+import { type DatabaseState, databaseProjection } from '../../../systems/database/state.ts';
+import { projectTransfers, type Transfer, withOrder } from '../../../systems/database/transfers.ts';
+import { DatabaseWorld, type DatabaseWorldEvent } from '../../../systems/database/world.ts';
 import type { LiveSetup } from './setup.ts';
 
 export interface TimedAction {

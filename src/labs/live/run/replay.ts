@@ -1,6 +1,6 @@
 // Advances a run in short slices, so that the page stays responsive during a long replay.
 
-import { nextTask } from '../../../kit/page/idle.ts';
+import { nextTask } from '../../../kit/play/idle.ts';
 import type { LiveRun } from './live-run.ts';
 
 const SLICE_MS = 12;

@@ -2,8 +2,8 @@
 // `ferrisdb.distributed()` in the console, or by `npm run sim -- --scenario database`.
 
 import { DATABASE_CONSOLE_SETUP, drawDatabase, withTcpSettings } from '../../../kit/engine.ts';
-import type { DatabaseWorld, Driver } from '../../../kit/worlds/database/world.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import type { DatabaseWorld, Driver } from '../../../systems/database/world.ts';
 import { SWARM_ID } from './live-link.ts';
 import type { LiveSetup } from './setup.ts';
 

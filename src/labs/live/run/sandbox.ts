@@ -5,9 +5,9 @@
 // election timeout, so one playback speed shows both a single message and a whole failover.
 
 import { FIRST_CLIENT, FIRST_STORAGE, type Random } from '../../../kit/engine.ts';
-import type { Transfer, TransferOrder } from '../../../kit/worlds/database/transfers.ts';
-import type { DatabaseWorld } from '../../../kit/worlds/database/world.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { ms } from '../../../kit/text/time.ts';
+import type { Transfer, TransferOrder } from '../../../systems/database/transfers.ts';
+import type { DatabaseWorld } from '../../../systems/database/world.ts';
 import type { LiveSetup } from './setup.ts';
 
 const ACCOUNTS = 8;

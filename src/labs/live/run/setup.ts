@@ -1,10 +1,10 @@
 // The definition of a live cluster: its nodes, the actions that prepare it, and its workload.
 
 import type { Random } from '../../../kit/engine.ts';
-import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
-import type { Sample } from '../../../kit/worlds/database/meter.ts';
-import type { Transfer, TransferOrder } from '../../../kit/worlds/database/transfers.ts';
-import type { DatabaseOptions, DatabaseWorld } from '../../../kit/worlds/database/world.ts';
+import type { DatabaseAction } from '../../../systems/database/actions.ts';
+import type { Sample } from '../../../systems/database/meter.ts';
+import type { Transfer, TransferOrder } from '../../../systems/database/transfers.ts';
+import type { DatabaseOptions, DatabaseWorld } from '../../../systems/database/world.ts';
 
 export interface LiveSetup {
   /** Names the setup in share links: lowercase letters, digits and hyphens. */

@@ -1,9 +1,9 @@
 <script lang="ts">
 // The actions that apply to the whole cluster.
 import LiveButton from '../../../kit/ui/LiveButton.svelte';
-import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
-import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
-import { leadersOf } from '../../../kit/worlds/projections/cluster.ts';
+import type { DatabaseAction } from '../../../systems/database/actions.ts';
+import type { DatabaseState } from '../../../systems/database/state.ts';
+import { leadersOf } from '../../../systems/raft/projection/state.ts';
 import type { LiveSetup } from '../run/setup.ts';
 import { kill, repairs, unusedSpares } from './faults.ts';
 

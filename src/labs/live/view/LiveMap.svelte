@@ -2,15 +2,19 @@
 // The cluster map with direct manipulation: a menu for each server, cables that can be cut, and
 // replicas that can be moved or split.
 
-import { accountRanges } from '../../../kit/draw/cluster/balances.ts';
-import ClusterMap from '../../../kit/draw/cluster/ClusterMap.svelte';
-import { accountName, machineName } from '../../../kit/draw/cluster/names.ts';
-import type { ReplicaName } from '../../../kit/draw/cluster/Replicas.svelte';
-import Menu, { cablesItem, type MenuItem, powerItem } from '../../../kit/ui/Menu.svelte';
-import type { DatabaseAction } from '../../../kit/worlds/database/actions.ts';
-import type { DatabaseState, TransactionName } from '../../../kit/worlds/database/state.ts';
-import { leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
+import { accountName, machineName } from '../../../kit/text/names.ts';
+import type { DatabaseAction } from '../../../systems/database/actions.ts';
+import { accountRanges } from '../../../systems/database/draw/balances.ts';
+import ClusterMap from '../../../systems/database/draw/ClusterMap.svelte';
+import Menu, {
+  cablesItem,
+  type MenuItem,
+  powerItem,
+} from '../../../systems/database/draw/Menu.svelte';
+import type { ReplicaName } from '../../../systems/database/draw/Replicas.svelte';
+import type { DatabaseState, TransactionName } from '../../../systems/database/state.ts';
+import type { NodeView } from '../../../systems/raft/projection/node.ts';
+import { leadersOf, nodeOf } from '../../../systems/raft/projection/state.ts';
 import type { Frame } from '../run/live-run.ts';
 import type { LiveSetup } from '../run/setup.ts';
 import { hasSlowDisk, slowDisk, unusedSpares } from './faults.ts';

@@ -1,11 +1,11 @@
 // The faults that the reader can inject and repair, and their short names.
 
-import { machineName } from '../../../kit/draw/cluster/names.ts';
 import { TICKS_PER_MS } from '../../../kit/engine.ts';
-import { type DatabaseAction, databaseLabel } from '../../../kit/worlds/database/actions.ts';
-import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
-import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
+import { machineName } from '../../../kit/text/names.ts';
+import { type DatabaseAction, databaseLabel } from '../../../systems/database/actions.ts';
+import type { DatabaseState } from '../../../systems/database/state.ts';
+import type { NodeView } from '../../../systems/raft/projection/node.ts';
+import { nodeOf } from '../../../systems/raft/projection/state.ts';
 import type { LiveSetup } from '../run/setup.ts';
 
 const SLOW_SYNC_TICKS = 150 * TICKS_PER_MS;

@@ -4,15 +4,15 @@
 // A sentence stays on screen for its reading time, even if its condition ends sooner. A sequence of
 // short conditions, such as an election, therefore has one sentence that is true throughout.
 
-import { type AccountRange, accountRanges } from '../../../kit/draw/cluster/balances.ts';
-import { WINDOW_TICKS } from '../../../kit/draw/cluster/chart.ts';
-import { machineName } from '../../../kit/draw/cluster/names.ts';
-import { listText } from '../../../kit/ui/format.ts';
-import type { Sample } from '../../../kit/worlds/database/meter.ts';
-import { type DatabaseState, moneyIn } from '../../../kit/worlds/database/state.ts';
-import { leadersOf, nodeOf } from '../../../kit/worlds/projections/cluster.ts';
-import type { NodeView } from '../../../kit/worlds/projections/cluster-node.ts';
-import { ms } from '../../../kit/worlds/time.ts';
+import { listText } from '../../../kit/text/format.ts';
+import { machineName } from '../../../kit/text/names.ts';
+import { ms } from '../../../kit/text/time.ts';
+import { type AccountRange, accountRanges } from '../../../systems/database/draw/balances.ts';
+import { WINDOW_TICKS } from '../../../systems/database/draw/chart.ts';
+import type { Sample } from '../../../systems/database/meter.ts';
+import { type DatabaseState, moneyIn } from '../../../systems/database/state.ts';
+import type { NodeView } from '../../../systems/raft/projection/node.ts';
+import { leadersOf, nodeOf } from '../../../systems/raft/projection/state.ts';
 import type { Frame, TimedAction } from '../run/live-run.ts';
 import type { LiveSetup } from '../run/setup.ts';
 import { hasSlowDisk, unusedSpares } from './faults.ts';

@@ -3,11 +3,11 @@
 
 import HexGrid from '../../../kit/draw/HexGrid.svelte';
 import { asciiOf, hexByte } from '../../../kit/draw/hex-grid.ts';
-import { shortBytes } from '../../../kit/draw/level-tree.ts';
-import { cssPercent } from '../../../kit/ui/format.ts';
+import { cssPercent } from '../../../kit/text/format.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
 import LiveButton from '../../../kit/ui/LiveButton.svelte';
-import type { TransactionName } from '../../../kit/worlds/database/state.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
+import type { TransactionName } from '../../../systems/database/state.ts';
+import { shortBytes } from '../../../systems/store/draw/level-tree.ts';
 import ChapterLink from './ChapterLink.svelte';
 import { filePartOf } from './file-part.ts';
 import type { FilePlace, Instant } from './instant.ts';

@@ -2,10 +2,10 @@
 // One transaction's steps. The map highlights the machines of the selected step.
 
 import type { LivePlayer } from '../../../kit/play/live-player.svelte.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
 import LiveButton from '../../../kit/ui/LiveButton.svelte';
 import Prose from '../../../kit/ui/Prose.svelte';
-import type { TransactionName } from '../../../kit/worlds/database/state.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
+import type { TransactionName } from '../../../systems/database/state.ts';
 import ChapterLink from './ChapterLink.svelte';
 import type { Instant, ZoomPath } from './instant.ts';
 import type { JourneyStep } from './journey.ts';

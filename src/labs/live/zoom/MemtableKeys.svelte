@@ -1,7 +1,8 @@
 <script lang="ts">
 // Draws a memtable: how full it is, and its keys in order, each with its versions, newest first.
-import Card from '../../../kit/draw/lsm/Card.svelte';
-import type { TransactionName } from '../../../kit/worlds/database/state.ts';
+
+import type { TransactionName } from '../../../systems/database/state.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
 import type { MemtableView } from './store.ts';
 import { isSameTransaction, isWrittenBy, keyName, type Write } from './writes.ts';
 

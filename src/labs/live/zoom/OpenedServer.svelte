@@ -4,8 +4,8 @@
 
 import type { Snippet } from 'svelte';
 import Server from '../../../kit/draw/Server.svelte';
-import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
-import { nodeOf } from '../../../kit/worlds/projections/cluster.ts';
+import type { DatabaseState } from '../../../systems/database/state.ts';
+import { nodeOf } from '../../../systems/raft/projection/state.ts';
 
 interface Props {
   state: DatabaseState;

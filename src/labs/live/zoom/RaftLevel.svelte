@@ -2,8 +2,8 @@
 // One coordinator's Raft log, and what its entries contain.
 
 import { recordNote } from '../../../kit/engine.ts';
-import type { TransactionName } from '../../../kit/worlds/database/state.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
+import type { TransactionName } from '../../../systems/database/state.ts';
 import ChapterLink from './ChapterLink.svelte';
 import { valuePlace } from './file-part.ts';
 import type { Instant, ZoomPath } from './instant.ts';

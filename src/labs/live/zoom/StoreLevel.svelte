@@ -2,12 +2,12 @@
 // One storage server's LSM tree, in the order that a write passes through it: the write-ahead log,
 // the memtable and the SSTables.
 
-import LevelTree from '../../../kit/draw/LevelTree.svelte';
 import Log from '../../../kit/draw/Log.svelte';
-import { shortBytes } from '../../../kit/draw/level-tree.ts';
-import Card from '../../../kit/draw/lsm/Card.svelte';
-import type { TransactionName } from '../../../kit/worlds/database/state.ts';
-import { NO_LEVELS } from '../../../kit/worlds/projections/levels.ts';
+import type { TransactionName } from '../../../systems/database/state.ts';
+import LevelTree from '../../../systems/store/draw/LevelTree.svelte';
+import { shortBytes } from '../../../systems/store/draw/level-tree.ts';
+import Card from '../../../systems/store/draw/map/Card.svelte';
+import { NO_LEVELS } from '../../../systems/store/projections/levels.ts';
 import ChapterLink from './ChapterLink.svelte';
 import { valuePlace } from './file-part.ts';
 import type { FilePlace, Instant, ZoomPath } from './instant.ts';

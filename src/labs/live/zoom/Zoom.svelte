@@ -5,12 +5,12 @@
 //     Cluster > Ann pays Eve $3 > S2 > 000012.wal
 
 import { onMount, tick, untrack } from 'svelte';
-import ClusterMap from '../../../kit/draw/cluster/ClusterMap.svelte';
-import { accountName } from '../../../kit/draw/cluster/names.ts';
 import type { LivePlayer } from '../../../kit/play/live-player.svelte.ts';
+import { accountName } from '../../../kit/text/names.ts';
+import { letterOf } from '../../../kit/text/nodes.ts';
 import LinkButton from '../../../kit/ui/LinkButton.svelte';
-import { moneyIn, type TransactionView } from '../../../kit/worlds/database/state.ts';
-import { letterOf } from '../../../kit/worlds/nodes.ts';
+import ClusterMap from '../../../systems/database/draw/ClusterMap.svelte';
+import { moneyIn, type TransactionView } from '../../../systems/database/state.ts';
 import type { DatabaseSource } from '../run/database-source.svelte.ts';
 import { unusedSpares } from '../view/faults.ts';
 import BytesLevel from './BytesLevel.svelte';

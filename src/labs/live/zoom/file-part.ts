@@ -3,7 +3,7 @@
 
 import { leavesOf } from '../../../kit/draw/hex-grid.ts';
 import { describeDatabaseFile, type Span } from '../../../kit/engine.ts';
-import type { TransactionName } from '../../../kit/worlds/database/state.ts';
+import type { TransactionName } from '../../../systems/database/state.ts';
 import type { FilePlace, Instant } from './instant.ts';
 import { keyName, USER_PREFIX, type Write, writeOf } from './writes.ts';
 

@@ -5,8 +5,8 @@
 // file, because that would fill caches, count calls and trigger injected faults.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import type { DatabaseState, TransactionName } from '../../../kit/worlds/database/state.ts';
-import type { DatabaseWorld, DatabaseWorldEvent } from '../../../kit/worlds/database/world.ts';
+import type { DatabaseState, TransactionName } from '../../../systems/database/state.ts';
+import type { DatabaseWorld, DatabaseWorldEvent } from '../../../systems/database/world.ts';
 
 /** A run whose world is stopped at the displayed instant. */
 export interface Instant {

@@ -1,10 +1,10 @@
 // Describes a transaction's trail as steps, from the client to the storage servers. Each step has a
 // sentence, and marks for the machines on the map that took part in it.
 
-import type { Mark } from '../../../kit/draw/cluster/highlight.ts';
-import { machineName } from '../../../kit/draw/cluster/names.ts';
-import type { DatabaseState } from '../../../kit/worlds/database/state.ts';
-import type { Transfer } from '../../../kit/worlds/database/transfers.ts';
+import { machineName } from '../../../kit/text/names.ts';
+import type { Mark } from '../../../systems/database/draw/highlight.ts';
+import type { DatabaseState } from '../../../systems/database/state.ts';
+import type { Transfer } from '../../../systems/database/transfers.ts';
 import type { StoredTrail, Trail } from './trail.ts';
 import { keyName, writeOf, writeText } from './writes.ts';
 

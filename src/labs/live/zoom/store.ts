@@ -1,7 +1,6 @@
 // Reads a storage server's LSM tree: the memtable from memory, and the write-ahead log and the
 // tables from the disk. The files therefore remain visible while the server is down.
 
-import type { PlaceOfKey } from '../../../kit/draw/level-tree.ts';
 import {
   applyEdit,
   EMPTY_VERSION,
@@ -12,8 +11,9 @@ import {
   type StorageView,
   text,
 } from '../../../kit/engine.ts';
-import type { TransactionName } from '../../../kit/worlds/database/state.ts';
-import type { LevelTable } from '../../../kit/worlds/projections/levels.ts';
+import type { TransactionName } from '../../../systems/database/state.ts';
+import type { PlaceOfKey } from '../../../systems/store/draw/level-tree.ts';
+import type { LevelTable } from '../../../systems/store/projections/levels.ts';
 import { valuePlace } from './file-part.ts';
 import type { FilePlace, Instant } from './instant.ts';
 import { attempt, type FileRecord, recordsIn } from './records.ts';

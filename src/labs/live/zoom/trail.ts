@@ -6,8 +6,8 @@ import type {
   TransactionName,
   TransactionView,
   VersionView,
-} from '../../../kit/worlds/database/state.ts';
-import { leaderOf } from '../../../kit/worlds/projections/cluster-terms.ts';
+} from '../../../systems/database/state.ts';
+import { leaderOf } from '../../../systems/raft/projection/terms.ts';
 import type { Instant } from './instant.ts';
 import { type RaftEntry, raftLogOf } from './raft-log.ts';
 import { storeOf, type Whereabouts, whereaboutsOf } from './store.ts';

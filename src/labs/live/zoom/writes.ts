@@ -1,9 +1,9 @@
 // Decodes the workload's writes. Every value ends with the tag of the transaction that wrote it, as
 // in `95 #100.7`, so a transaction can be recognized in any log, memtable or table.
 
-import { accountName } from '../../../kit/draw/cluster/names.ts';
 import { KIND_PUT, readBatch, text } from '../../../kit/engine.ts';
-import type { TransactionName } from '../../../kit/worlds/database/state.ts';
+import { accountName } from '../../../kit/text/names.ts';
+import type { TransactionName } from '../../../systems/database/state.ts';
 
 export interface Write {
   readonly key: string;

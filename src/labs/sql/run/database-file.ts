@@ -6,7 +6,7 @@ import type { SqliteSource } from '../../../../engine/sql/transfer/load/source.t
 import { loadSteps } from '../../../../engine/sql/transfer/load/steps.ts';
 import type { Row } from '../../../../engine/sql/values/value.ts';
 import { FerrisError } from '../../../kit/engine.ts';
-import { counted, grouped } from '../../../kit/ui/format.ts';
+import { counted, grouped } from '../../../kit/text/format.ts';
 import type { OpenAction } from '../actions.ts';
 import type { OnProgress } from '../events.ts';
 import { bytesOf, changedError, chunksOf, type DatabaseBlobs } from '../files.ts';

@@ -11,14 +11,14 @@ import type { Statement } from '../../../../engine/sql/syntax/ast.ts';
 import { parseScript } from '../../../../engine/sql/syntax/parse.ts';
 import { analyzeStatement, quoteName } from '../../../../engine/sql/transfer/quote.ts';
 import { FerrisError } from '../../../kit/engine.ts';
-import { counted, grouped } from '../../../kit/ui/format.ts';
+import { counted, grouped } from '../../../kit/text/format.ts';
 import {
   CREATE_CUSTOMERS,
   CREATE_ORDERS,
   customerRows,
   insertStatements,
   orderRows,
-} from '../../../kit/worlds/sql/shop.ts';
+} from '../../../systems/sql/shop.ts';
 import {
   CONNECTIONS,
   type Connection,

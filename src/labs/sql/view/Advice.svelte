@@ -1,9 +1,9 @@
 <script lang="ts">
 // The conditions that no index serves, a field for an index to try, and the result of the trial.
 import { untrack } from 'svelte';
-import SqlEditor from '../../../kit/draw/sql/editor/SqlEditor.svelte';
-import { cssPercent } from '../../../kit/ui/format.ts';
-import type { Tables } from '../../../kit/worlds/sql/answer-schema.ts';
+import { cssPercent } from '../../../kit/text/format.ts';
+import type { Tables } from '../../../systems/sql/answer-schema.ts';
+import SqlEditor from '../../../systems/sql/draw/editor/SqlEditor.svelte';
 import { TEXT_LENGTH_MAX } from '../actions.ts';
 import { costText, excerptOf, statusOf, suggestionsOf, summaryOf, verdictOf } from '../advice.ts';
 import type { Cost, Tuning } from '../events.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The frame of the index advice, which stands out while an index is missing or has helped.
-import type { Tables } from '../../../kit/worlds/sql/answer-schema.ts';
+import type { Tables } from '../../../systems/sql/answer-schema.ts';
 import { statusOf } from '../advice.ts';
 import type { Tuning } from '../events.ts';
 import Advice from './Advice.svelte';

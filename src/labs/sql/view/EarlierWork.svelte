@@ -1,7 +1,7 @@
 <script lang="ts">
 // Offers to run the steps from before a reload again, or reports on a replay. It lists the steps.
 
-import { counted } from '../../../kit/ui/format.ts';
+import { counted } from '../../../kit/text/format.ts';
 import Prose from '../../../kit/ui/Prose.svelte';
 import { LAB_ACTIONS, type LabAction } from '../actions.ts';
 import { contains } from '../replay.ts';

@@ -1,10 +1,10 @@
 <script lang="ts">
 // The text field, the values of its placeholders, Run and Stop, and the choice of connection.
 import { untrack } from 'svelte';
-import SqlEditor from '../../../kit/draw/sql/editor/SqlEditor.svelte';
-import { counted } from '../../../kit/ui/format.ts';
+import { counted } from '../../../kit/text/format.ts';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
-import type { Tables } from '../../../kit/worlds/sql/answer-schema.ts';
+import type { Tables } from '../../../systems/sql/answer-schema.ts';
+import SqlEditor from '../../../systems/sql/draw/editor/SqlEditor.svelte';
 import { CONNECTIONS, TEXT_LENGTH_MAX } from '../actions.ts';
 import type { Draft } from '../draft.svelte.ts';
 import type { Session } from '../session.svelte.ts';

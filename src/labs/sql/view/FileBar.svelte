@@ -1,7 +1,7 @@
 <script lang="ts">
 // The open database, and the ways to open a file: a button, or a drop anywhere on the page.
 
-import { counted } from '../../../kit/ui/format.ts';
+import { counted } from '../../../kit/text/format.ts';
 import type { ImportAction } from '../actions.ts';
 import type { Progress } from '../events.ts';
 import type { LabState } from '../state.ts';

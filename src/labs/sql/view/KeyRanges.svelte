@@ -1,7 +1,7 @@
 <script lang="ts">
 // Each table and index as a bar of keys in order, with the ranges that the statement read.
 import Table from '../../../kit/draw/Table.svelte';
-import { counted, cssPercent, grouped } from '../../../kit/ui/format.ts';
+import { counted, cssPercent, grouped } from '../../../kit/text/format.ts';
 import { mergeStretches, type Read, type Strip } from '../events.ts';
 import { isPending, type LabState } from '../state.ts';
 

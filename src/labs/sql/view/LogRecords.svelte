@@ -1,6 +1,6 @@
 <script lang="ts">
 // The commit records that a statement appended to the replicated log, and the last one's writes.
-import { counted } from '../../../kit/ui/format.ts';
+import { counted } from '../../../kit/text/format.ts';
 import type { LogRecord } from '../events.ts';
 
 let { records }: { records: readonly LogRecord[] } = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
 // A field for each placeholder of the statement.
-import '../../../kit/draw/sql/sql-text.css';
+import '../../../systems/sql/draw/sql-text.css';
 import { TEXT_LENGTH_MAX } from '../actions.ts';
 import type { Draft } from '../draft.svelte.ts';
 

@@ -1,8 +1,8 @@
 <script lang="ts">
 // The plan of the latest statement, its first wrong estimate, and ANALYZE if that may correct it.
 
-import PlanTree from '../../../kit/draw/sql/PlanTree.svelte';
-import { firstMisestimate, misestimateText } from '../../../kit/worlds/sql/misestimate.ts';
+import PlanTree from '../../../systems/sql/draw/PlanTree.svelte';
+import { firstMisestimate, misestimateText } from '../../../systems/sql/misestimate.ts';
 import type { StatementState } from '../state.ts';
 import Panel from './Panel.svelte';
 

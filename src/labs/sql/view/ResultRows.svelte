@@ -1,8 +1,8 @@
 <script lang="ts">
 // The rows that a statement returned, the number that it changed, or its error.
 
-import { counted } from '../../../kit/ui/format.ts';
-import { bare } from '../../../kit/worlds/sql/events.ts';
+import { counted } from '../../../kit/text/format.ts';
+import { bare } from '../../../systems/sql/events.ts';
 import { shortened } from '../advice.ts';
 import type { StatementState } from '../state.ts';
 import { tokensOf } from '../tokens.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The tables and views, each of which unfolds to its columns and indexes.
-import { counted } from '../../../kit/ui/format.ts';
+import { counted } from '../../../kit/text/format.ts';
 import type { Relation } from '../events.ts';
 import { isPending, type LabState } from '../state.ts';
 import Panel from './Panel.svelte';

@@ -2,7 +2,7 @@
 // The three servers, with the requests that each received for the statement. A press crashes or
 // restarts a server.
 import Server from '../../../kit/draw/Server.svelte';
-import { counted } from '../../../kit/ui/format.ts';
+import { counted } from '../../../kit/text/format.ts';
 import { type LabAction, SERVERS } from '../actions.ts';
 import type { LabState } from '../state.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The most recent statements of both connections. The rest of the lab describes the last one.
-import { counted } from '../../../kit/ui/format.ts';
+import { counted } from '../../../kit/text/format.ts';
 import { durationText } from '../duration-text.ts';
 import { STOPPED } from '../events.ts';
 import type { StatementState } from '../state.ts';

@@ -1,6 +1,6 @@
 // Compares the costs of a program that has passed a step with those of the step's solution.
 
-import type { Answer, Comparison, Harness, Program } from '../../../kit/runner/harness.ts';
+import type { Answer, Comparison, Harness, Program } from '../../../tools/runner/harness.ts';
 import { HEALTHY } from '../sim/links.ts';
 import { type Costs, costsOf, type Plan, WRITES } from './trial.ts';
 

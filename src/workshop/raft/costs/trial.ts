@@ -4,7 +4,7 @@
 //                             └ messages, latency ┘     └────── failover ──────┘
 
 import { Random } from '../../../kit/engine.ts';
-import type { Program } from '../../../kit/runner/harness.ts';
+import type { Program } from '../../../tools/runner/harness.ts';
 import { type ClusterEvent, FIRST_CLIENT } from '../sim/events.ts';
 import { Scheduler } from '../sim/scheduler.ts';
 

@@ -1,7 +1,7 @@
 // The runs that the workshop's pages draw. Each one uses the solution of its own step, so it shows
 // only the rules that the reader has met.
 
-import { programOf } from '../../../kit/runner/program-in-node.ts';
+import { programOf } from '../../../tools/runner/program-in-node.ts';
 import { raftSolutionOf } from '../solutions.ts';
 import { type NarratedRun, Script } from './script.ts';
 

@@ -1,7 +1,7 @@
 // Records an example by running a step's solution through a scripted sequence of moves. A move that
 // the solution doesn't allow throws, so an outdated example fails the build.
 
-import type { Program } from '../../../kit/runner/harness.ts';
+import type { Program } from '../../../tools/runner/harness.ts';
 import type { Recording } from '../figure/recording.ts';
 import type { Replay, ServerState } from '../judge/replay.ts';
 import { Cluster } from '../sim/cluster.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
 // An accessible table of the logs of the reader's servers. A cell names an entry's command and term.
-import '../../../kit/styles/cluster.css';
+import '../../../kit/styles/messages.css';
 import type { Snippet } from 'svelte';
 import type { LogCell, LogTable } from './log-table.ts';
 

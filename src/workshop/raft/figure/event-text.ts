@@ -1,8 +1,8 @@
 // Text for each event of the reader's cluster: a sentence for the caption, and a few words for
 // the diagram.
 
-import type { Caption } from '../../../kit/play/caption.ts';
-import { code, sentence } from '../../../kit/play/sentence.ts';
+import type { Caption } from '../../../kit/text/caption.ts';
+import { code, sentence } from '../../../kit/text/sentence.ts';
 import {
   callText,
   clipped,

@@ -1,6 +1,6 @@
 // Turns a failing run into what the reader sees: a sentence, a line of code and a short replay.
 
-import type { Failure, Program } from '../../../kit/runner/harness.ts';
+import type { Failure, Program } from '../../../tools/runner/harness.ts';
 import type { ClusterEvent } from '../sim/events.ts';
 import type { Run } from '../sim/moves.ts';
 import { explain, withRestarts } from './explain/explain.ts';

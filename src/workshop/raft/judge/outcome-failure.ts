@@ -1,6 +1,6 @@
 // Turns the outcome of a plan into a failure.
 
-import type { Failure, Program } from '../../../kit/runner/harness.ts';
+import type { Failure, Program } from '../../../tools/runner/harness.ts';
 import { failureOf, stalledFailure } from './failure.ts';
 import { shrinkStall } from './shrink/stall.ts';
 import type { Outcome } from './test-plan.ts';

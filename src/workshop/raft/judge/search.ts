@@ -1,6 +1,6 @@
 // Searches the runs of a step's cases for a violation, and for the clearest one that is near.
 
-import type { Program } from '../../../kit/runner/harness.ts';
+import type { Program } from '../../../tools/runner/harness.ts';
 import { type Check, checksOf, settingOf } from './cases.ts';
 import { type Outcome, runPlan, type TestPlan } from './test-plan.ts';
 

@@ -7,7 +7,7 @@
 // shrinks by removing moves from the faults and running the ending again.
 
 import { Random } from '../../../kit/engine.ts';
-import type { Program } from '../../../kit/runner/harness.ts';
+import type { Program } from '../../../tools/runner/harness.ts';
 import { HEALTHY } from '../sim/links.ts';
 import type { ClusterOptions, Run } from '../sim/moves.ts';
 import type { Director } from './director.ts';

@@ -5,7 +5,7 @@
 // a schedule can continue to its end without checking.
 
 import { Random } from '../../../kit/engine.ts';
-import type { Program } from '../../../kit/runner/harness.ts';
+import type { Program } from '../../../tools/runner/harness.ts';
 import { type ClusterEvent, isClient } from '../sim/events.ts';
 import type { ClusterOptions, Move } from '../sim/moves.ts';
 import { Scheduler } from '../sim/scheduler.ts';

@@ -2,13 +2,13 @@
 // The reader's Raft in the live cluster view, where they can break it by hand. It shares its parts
 // and its layout with labs/live, but the run is in a worker, because the code is the reader's.
 import { onMount } from 'svelte';
-import LiveChart from '../../../kit/draw/cluster/LiveChart.svelte';
 import { LivePlayer } from '../../../kit/play/live-player.svelte.ts';
 import Icon from '../../../kit/ui/Icon.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import LiveButton from '../../../kit/ui/LiveButton.svelte';
 import LiveFigure from '../../../kit/ui/LiveFigure.svelte';
 import Prose from '../../../kit/ui/Prose.svelte';
+import LiveChart from '../../../systems/database/draw/LiveChart.svelte';
 import type { Replay } from '../judge/replay.ts';
 import { savedRaftCode } from '../saved-code.ts';
 import { type CodeChoice, choicesOf, SOLUTIONS } from './code-choices.ts';

@@ -1,7 +1,7 @@
 // One client. The built-in client sends a request only when a move tells it to. The reader's client
 // decides for itself, and talks to server 1.
 
-import { ProgramError } from '../../../kit/runner/harness.ts';
+import { ProgramError } from '../../../tools/runner/harness.ts';
 import type { Call, Client, ClientNode, Result } from '../solutions/api.ts';
 import type { Message } from './events.ts';
 import { Host, type Surroundings } from './host.ts';

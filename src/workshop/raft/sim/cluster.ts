@@ -10,7 +10,7 @@
 // 2. The same program, options and moves produce the same events.
 // 3. Each start of a server gets fresh module variables, so servers share no state.
 
-import { type Program, ProgramError } from '../../../kit/runner/harness.ts';
+import { type Program, ProgramError } from '../../../tools/runner/harness.ts';
 import { ClientHost } from './client-host.ts';
 import { type ClusterEvent, type EventBody, isClient, type Message } from './events.ts';
 import type { Host, Surroundings } from './host.ts';

@@ -1,8 +1,8 @@
 // Runs the reader's code for one server or client, with its timers and its randomness.
 
 import { Random } from '../../../kit/engine.ts';
-import { type Program, ProgramError, thrownText } from '../../../kit/runner/harness.ts';
-import { lineOf } from '../../../kit/runner/program.ts';
+import { type Program, ProgramError, thrownText } from '../../../tools/runner/harness.ts';
+import { lineOf } from '../../../tools/runner/program.ts';
 import type { Timers } from '../solutions/api.ts';
 import type { EventBody, Message } from './events.ts';
 import type { ClusterOptions } from './moves.ts';

@@ -12,8 +12,8 @@
 //    `suspend` and `resume`, the caller makes all the moves.
 
 import { Random } from '../../../kit/engine.ts';
-import type { Program } from '../../../kit/runner/harness.ts';
-import { Agenda } from '../../../kit/worlds/agenda.ts';
+import { Agenda } from '../../../kit/play/agenda.ts';
+import type { Program } from '../../../tools/runner/harness.ts';
 import { Clients } from './clients.ts';
 import { Cluster } from './cluster.ts';
 import type { ClusterEvent, Message } from './events.ts';

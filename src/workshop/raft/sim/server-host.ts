@@ -1,6 +1,6 @@
 // One server: the reader's `start` function, the `node` that it receives, and its saved state.
 
-import { ProgramError } from '../../../kit/runner/harness.ts';
+import { ProgramError } from '../../../tools/runner/harness.ts';
 import type { Node, Request, Server } from '../solutions/api.ts';
 import { isClient, type Message } from './events.ts';
 import { Host } from './host.ts';

@@ -8,7 +8,7 @@ import {
   type CachedBlock,
   EMPTY_CACHE,
   projectCache,
-} from '../../../../src/kit/worlds/projections/cache.ts';
+} from '../../../../src/systems/store/projections/cache.ts';
 
 /** The smallest bytes that pass for a block, in memory of `size`. */
 function blockOf(size: number): Block {

@@ -15,7 +15,7 @@ import {
   COORDINATORS,
   type TwoPhaseAction,
 } from '../../../../src/chapters/distribution/commit/two-phase/world.ts';
-import type { DatabaseAction } from '../../../../src/kit/worlds/database/actions.ts';
+import type { DatabaseAction } from '../../../../src/systems/database/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const [coordinator = 0] = COORDINATORS;

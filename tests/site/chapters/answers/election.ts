@@ -1,7 +1,7 @@
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
 import { SOLUTION, splitsThrice } from '../../../../src/chapters/distribution/election/check.ts';
 import { latency, threeSplits } from '../../../../src/chapters/distribution/election/scenario.ts';
-import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const run = (ms: number): ClusterAction => ({ do: 'run', ticks: ms * TICKS_PER_MS });

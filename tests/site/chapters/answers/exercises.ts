@@ -3,9 +3,9 @@ import {
   SOLUTION as VARINT,
 } from '../../../../src/chapters/contribute/encode-varint/answers.ts';
 import { harness } from '../../../../src/chapters/contribute/encode-varint/harness.ts';
-import { losesSynced, SOLUTION } from '../../../../src/kit/worlds/disk/check.ts';
-import { disk } from '../../../../src/kit/worlds/disk/scenario.ts';
-import type { DiskAction } from '../../../../src/kit/worlds/disk/world.ts';
+import { losesSynced, SOLUTION } from '../../../../src/systems/disk/check.ts';
+import { disk } from '../../../../src/systems/disk/scenario.ts';
+import type { DiskAction } from '../../../../src/systems/disk/world.ts';
 import { answers, byCode, byRun } from './table.ts';
 
 export const encodesVarint = answers({

@@ -18,7 +18,7 @@ import { SOLUTION as CUTS, leavesThree } from '../../../../src/chapters/tree/man
 import { betweenSteps } from '../../../../src/chapters/tree/manifest/scenario.ts';
 import type { ManifestAction } from '../../../../src/chapters/tree/manifest/world.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { liveTables } from '../../../../src/kit/worlds/projections/levels.ts';
+import { liveTables } from '../../../../src/systems/store/projections/levels.ts';
 import { answers, byRun } from './table.ts';
 
 const { script } = betweenSteps;

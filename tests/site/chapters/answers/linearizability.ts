@@ -8,7 +8,7 @@ import {
   breakLease,
   SLOW_PPM,
 } from '../../../../src/chapters/distribution/linearizability/lease-scenario.ts';
-import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const forTicks = 450 * TICKS_PER_MS;

@@ -1,6 +1,6 @@
 import { SOLUTION, twoLeaders } from '../../../../src/chapters/distribution/membership/check.ts';
 import { byHand } from '../../../../src/chapters/distribution/membership/scenario.ts';
-import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
 import { answers, byRun } from './table.ts';
 
 /** `A loses patience`, `A to B arrives`, as the buttons say. */

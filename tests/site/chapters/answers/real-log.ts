@@ -1,6 +1,6 @@
 import { SOLUTION, twoInOneTerm } from '../../../../src/chapters/distribution/real-log/check.ts';
 import { A, B, C, twoLeaders } from '../../../../src/chapters/distribution/real-log/scenario.ts';
-import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const run: ClusterAction = { do: 'run', ticks: 400_000 };

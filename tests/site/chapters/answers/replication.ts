@@ -10,7 +10,7 @@ import {
   LOSE_STEP_TICKS,
   loseOne,
 } from '../../../../src/chapters/distribution/replication/scenario.ts';
-import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const [A, B, C, D, E] = [1, 2, 3, 4, 5];

@@ -4,7 +4,7 @@ import {
 } from '../../../../src/chapters/distribution/snapshots/check.ts';
 import { catchUp } from '../../../../src/chapters/distribution/snapshots/scenario.ts';
 import { stage } from '../../../../src/chapters/distribution/snapshots/stages.ts';
-import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const same = stage('Write x eight times', 100_000);

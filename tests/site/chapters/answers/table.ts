@@ -3,12 +3,12 @@
 
 import type { Check, Verdict } from '../../../../src/kit/exercise/check.ts';
 import { type HistoryResult, resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { captionOf } from '../../../../src/kit/play/caption.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../../../../src/kit/play/scenario.ts';
-import { codeVerdict } from '../../../../src/kit/runner/code-verdict.ts';
-import type { CaseResult, CodeReport, Harness } from '../../../../src/kit/runner/harness.ts';
-import { judgeCode } from '../../../../src/kit/runner/judge-code.ts';
-import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
+import { captionOf } from '../../../../src/kit/text/caption.ts';
+import { codeVerdict } from '../../../../src/tools/runner/code-verdict.ts';
+import type { CaseResult, CodeReport, Harness } from '../../../../src/tools/runner/harness.ts';
+import { judgeCode } from '../../../../src/tools/runner/judge-code.ts';
+import { programOf } from '../../../../src/tools/runner/program-in-node.ts';
 
 export interface Judged {
   readonly verdict: Verdict['verdict'];

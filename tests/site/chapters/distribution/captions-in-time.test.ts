@@ -28,8 +28,8 @@ import { ANN } from '../../../../src/chapters/distribution/replica-lag/trial.ts'
 import { heal, snapshots } from '../../../../src/chapters/distribution/snapshots/scenario.ts';
 import type { AnyPlayer } from '../../../../src/kit/play/player.svelte.ts';
 import type { AnyAction } from '../../../../src/kit/play/scenario.ts';
-import type { ClusterState } from '../../../../src/kit/worlds/projections/cluster.ts';
-import type { MessageView } from '../../../../src/kit/worlds/projections/cluster-network.ts';
+import type { MessageView } from '../../../../src/systems/raft/projection/network.ts';
+import type { ClusterState } from '../../../../src/systems/raft/projection/state.ts';
 import { FRAME_MS, type Frame, framesOf, stateUnder } from '../frames.ts';
 
 const VISIBLE_MS_MIN = 500;

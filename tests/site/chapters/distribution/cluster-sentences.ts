@@ -1,9 +1,9 @@
 // Returns what a reader is told after pressing buttons in a figure.
 
 import { vi } from 'vitest';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import type { AnyAction, AnyScenario } from '../../../../src/kit/play/scenario.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
 
 /** Applies the actions from the opening position, and returns the sentences of the last one. */
 export function sentencesOf<A extends AnyAction>(scenario: AnyScenario, ...actions: A[]): string[] {

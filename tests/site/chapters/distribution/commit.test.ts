@@ -15,8 +15,8 @@ import {
 import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
 import { stopTheLog } from '../../../../src/chapters/distribution/commit/stop-scenario.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import type { DatabaseState } from '../../../../src/kit/worlds/database/state.ts';
-import { ms } from '../../../../src/kit/worlds/time.ts';
+import { ms } from '../../../../src/kit/text/time.ts';
+import type { DatabaseState } from '../../../../src/systems/database/state.ts';
 
 const balancesIn = (state: DatabaseState) =>
   ACCOUNTS.flatMap(({ key }) => replicasOf(state, key).map((node) => balanceOn(state, node, key)));

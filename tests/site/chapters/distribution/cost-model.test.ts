@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { databaseWorld, FIRST_CLIENT, type WorldEvent } from '../../../../src/kit/engine.ts';
-import { ms } from '../../../../src/kit/worlds/time.ts';
+import { ms } from '../../../../src/kit/text/time.ts';
 
 const SYNC_MS = 1;
 const fixed = (duration: number) => ({ latency: [[1, ms(duration), ms(duration)]] }) as const;

@@ -13,11 +13,11 @@ import {
   SETTLE,
   whenToAnswer,
 } from '../../../../src/chapters/operation/one-put/scenario.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
 import { playWith } from '../../../../src/kit/play/settings.ts';
-import { databaseScenario } from '../../../../src/kit/worlds/database/scenario.ts';
-import { opened } from '../../kit/worlds/opened.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
+import { databaseScenario } from '../../../../src/systems/database/scenario.ts';
+import { opened } from '../../systems/database/opened.ts';
 
 beforeAll(() => {
   vi.stubGlobal('requestAnimationFrame', () => 1);

@@ -5,12 +5,12 @@ import { ElectionPlayer } from '../../../../src/chapters/distribution/election/p
 import { CRASH, ELECT, election } from '../../../../src/chapters/distribution/election/scenario.ts';
 import { buttonsOf, serverButtons } from '../../../../src/chapters/distribution/election/story.ts';
 import { Random } from '../../../../src/kit/engine.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { Story } from '../../../../src/kit/play/story.svelte.ts';
-import { leadersOf } from '../../../../src/kit/worlds/projections/cluster.ts';
-import { reachOf } from '../../../../src/kit/worlds/raft/situation.ts';
-import { ms } from '../../../../src/kit/worlds/time.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
+import { ms } from '../../../../src/kit/text/time.ts';
+import { leadersOf } from '../../../../src/systems/raft/projection/state.ts';
+import { reachOf } from '../../../../src/systems/raft/situation.ts';
 import { settle, useFrames, watch } from '../../kit/play/played.ts';
 
 useFrames();

@@ -11,7 +11,7 @@ import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { Narration } from '../../../../src/kit/play/narration.ts';
 import type { AnyAction } from '../../../../src/kit/play/scenario.ts';
-import { leadersOf } from '../../../../src/kit/worlds/projections/cluster.ts';
+import { leadersOf } from '../../../../src/systems/raft/projection/state.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 describe('the figures of the page on elections', () => {

@@ -34,8 +34,8 @@ import { Random } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
-import { eventsOf } from '../../../../src/kit/worlds/raft/pair.ts';
+import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
+import { eventsOf } from '../../../../src/systems/raft/pair.ts';
 import { eventCaptions } from '../sentences.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 

@@ -13,8 +13,8 @@ import type { Founders } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { leadersOf, nodeOf } from '../../../../src/kit/worlds/projections/cluster.ts';
-import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
+import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
+import { leadersOf, nodeOf } from '../../../../src/systems/raft/projection/state.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 const grown = (...actions: ClusterAction[]) =>

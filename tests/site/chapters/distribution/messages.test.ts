@@ -22,7 +22,7 @@ import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { measureAt } from '../../../../src/kit/sweep/sweep.ts';
-import { letterOf } from '../../../../src/kit/worlds/nodes.ts';
+import { letterOf } from '../../../../src/kit/text/nodes.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 /** Lists a run's suspicions in order, in the form "C suspects A". */

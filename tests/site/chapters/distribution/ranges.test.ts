@@ -12,10 +12,10 @@ import { ranges, unchecked } from '../../../../src/chapters/distribution/ranges/
 import type { RangesAction } from '../../../../src/chapters/distribution/ranges/world.ts';
 import { Random } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { Player, type PlayerOf } from '../../../../src/kit/play/player.svelte.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
 
 const resultOf = (...actions: RangesAction[]) =>
   resultOfRun(ranges, [...ranges.script, ...actions]);

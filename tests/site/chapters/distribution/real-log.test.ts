@@ -17,9 +17,9 @@ import type { Recorded } from '../../../../src/kit/engine.ts';
 import { withLetters } from '../../../../src/kit/events/violation-text.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { bytesOf, NO_FILES, projectFiles } from '../../../../src/kit/worlds/projections/files.ts';
-import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
-import type { ClusterWorld } from '../../../../src/kit/worlds/raft/world.ts';
+import { bytesOf, NO_FILES, projectFiles } from '../../../../src/systems/disk/projection.ts';
+import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
+import type { ClusterWorld } from '../../../../src/systems/raft/world.ts';
 import { captionFor } from '../../../support/captions.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 

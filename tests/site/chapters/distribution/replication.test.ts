@@ -18,12 +18,12 @@ import {
   put,
   serverButtons,
 } from '../../../../src/chapters/distribution/replication/story.ts';
-import { cutOffRows } from '../../../../src/kit/draw/logs/layout.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
-import type { ClusterAction } from '../../../../src/kit/worlds/raft/actions.ts';
-import { contentsOf } from '../../../../src/kit/worlds/raft/entries.ts';
-import { confirmedBy } from '../../../../src/kit/worlds/raft/scene.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
+import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
+import { cutOffRows } from '../../../../src/systems/raft/draw/logs/layout.ts';
+import { contentsOf } from '../../../../src/systems/raft/entries.ts';
+import { confirmedBy } from '../../../../src/systems/raft/scene.ts';
 import { captionFor } from '../../../support/captions.ts';
 import { played } from '../button-histories.ts';
 import { FRAME_MS, framesOf } from '../frames.ts';

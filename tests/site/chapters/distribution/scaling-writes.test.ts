@@ -18,7 +18,7 @@ import {
   measure,
 } from '../../../../src/chapters/distribution/scaling-writes/trial.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { ms } from '../../../../src/kit/worlds/time.ts';
+import { ms } from '../../../../src/kit/text/time.ts';
 
 test('with log servers, the throughput rises as servers are added', { tags: 'extended' }, () => {
   const perSecond = (servers: number) => measure({ ...PATHS.at(-1)!.trial, servers }).perSecond;

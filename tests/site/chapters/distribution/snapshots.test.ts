@@ -11,8 +11,8 @@ import {
 import type { Recorded } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { NO_FILES, projectFiles } from '../../../../src/kit/worlds/projections/files.ts';
-import type { ClusterResult } from '../../../../src/kit/worlds/raft/scenario.ts';
+import { NO_FILES, projectFiles } from '../../../../src/systems/disk/projection.ts';
+import type { ClusterResult } from '../../../../src/systems/raft/scenario.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 /** Returns the offset of each snapshot chunk that the run sends. */

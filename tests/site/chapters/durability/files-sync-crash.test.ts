@@ -4,16 +4,16 @@ import {
   CUT,
   RESTART_WITH_GAP,
 } from '../../../../src/chapters/durability/files-sync-crash/predictions.ts';
-import { layoutLanes } from '../../../../src/kit/draw/file-lanes.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { cutAndRestart } from '../../../../src/kit/play/crash.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { SOLUTION } from '../../../../src/kit/worlds/disk/check.ts';
-import { piecesOf, tripsOf } from '../../../../src/kit/worlds/disk/pieces.ts';
-import { disk } from '../../../../src/kit/worlds/disk/scenario.ts';
-import { RECORD_BYTES } from '../../../../src/kit/worlds/disk/world.ts';
-import { bytesOf } from '../../../../src/kit/worlds/projections/files.ts';
+import { SOLUTION } from '../../../../src/systems/disk/check.ts';
+import { layoutLanes } from '../../../../src/systems/disk/draw/file-lanes.ts';
+import { piecesOf, tripsOf } from '../../../../src/systems/disk/pieces.ts';
+import { bytesOf } from '../../../../src/systems/disk/projection.ts';
+import { disk } from '../../../../src/systems/disk/scenario.ts';
+import { RECORD_BYTES } from '../../../../src/systems/disk/world.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 describe('the figure of one file on one disk', () => {

@@ -18,11 +18,11 @@ import {
   loadUnder,
 } from '../../../../src/chapters/durability/group-commit/scenario.ts';
 import type { GroupAction } from '../../../../src/chapters/durability/group-commit/world.ts';
-import { DISK_X } from '../../../../src/kit/draw/sync-lane.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { SYNC_TICKS } from '../../../../src/kit/worlds/store/timed-store.ts';
+import { DISK_X } from '../../../../src/systems/store/draw/sync-lane.ts';
+import { SYNC_TICKS } from '../../../../src/systems/store/timed-store.ts';
 
 const history = (actions: readonly GroupAction[]) => ({ ...scriptOf(groupCommit), actions });
 const lanesOf = (actions: readonly GroupAction[]) => resultOfRun(groupCommit, actions).state.lanes;

@@ -37,7 +37,7 @@ import { type LogAction, WRITES } from '../../../../src/chapters/durability/log-
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { applyStoreAction, createStoreWorld } from '../../../../src/kit/worlds/store/world.ts';
+import { applyStoreAction, createStoreWorld } from '../../../../src/systems/store/world.ts';
 import { framesOf, stateUnder } from '../frames.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
 

@@ -2,10 +2,10 @@
 
 import { beforeAll, expect, test, vi } from 'vitest';
 import { acknowledgedWrites } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { cutAndRestart } from '../../../../src/kit/play/crash.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
-import { disk } from '../../../../src/kit/worlds/disk/scenario.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
+import { disk } from '../../../../src/systems/disk/scenario.ts';
 
 beforeAll(() => {
   vi.stubGlobal('requestAnimationFrame', () => 1);

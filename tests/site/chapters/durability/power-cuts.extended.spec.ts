@@ -2,7 +2,7 @@
 // nothing on an honest disk, and the console example.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { disk as diskScenario } from '../../../../src/kit/worlds/disk/scenario.ts';
+import { disk as diskScenario } from '../../../../src/systems/disk/scenario.ts';
 import {
   moment,
   press,

@@ -16,11 +16,11 @@ import {
 } from '../../../../src/chapters/durability/recovery/scenario.ts';
 import type { CrashAction } from '../../../../src/chapters/durability/recovery/world.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { cutAndRestart } from '../../../../src/kit/play/crash.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
 import { useFrames, watch } from '../../kit/play/played.ts';
 
 useFrames();

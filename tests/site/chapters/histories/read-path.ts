@@ -2,8 +2,8 @@
 
 import { WEAK_FILTERS } from '../../../../src/chapters/tree/read-path/facts.ts';
 import { get, KEYS, remove, scanOne } from '../../../../src/chapters/tree/read-path/scenario.ts';
-import { OPEN } from '../../../../src/kit/worlds/reads/members.ts';
-import type { ReadAction } from '../../../../src/kit/worlds/reads/world.ts';
+import { OPEN } from '../../../../src/systems/store/reads/members.ts';
+import type { ReadAction } from '../../../../src/systems/store/reads/world.ts';
 
 export default (): (readonly ReadAction[])[] => [
   [OPEN, get(KEYS.counter), scanOne(KEYS.deep)],

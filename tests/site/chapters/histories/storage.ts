@@ -1,8 +1,8 @@
 // Every operation of the storage lab, and power cuts inside a put, a flush and a compaction.
 
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { storageLab } from '../../../../src/kit/worlds/lsm/scenario.ts';
-import type { LsmAction } from '../../../../src/kit/worlds/lsm/world.ts';
+import { storageLab } from '../../../../src/systems/store/lsm/scenario.ts';
+import type { LsmAction } from '../../../../src/systems/store/lsm/world.ts';
 
 const put = (key: string): LsmAction => ({ do: 'put', key, value: 'red' });
 const get = (key: string): LsmAction => ({ do: 'get', key });

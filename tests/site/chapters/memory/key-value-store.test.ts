@@ -10,7 +10,7 @@ import {
 import type { HashAction } from '../../../../src/chapters/memory/key-value-store/world.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { hashCount } from '../../../../src/kit/worlds/projections/hash.ts';
+import { hashCount } from '../../../../src/systems/store/projections/hash.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 function replay(actions: readonly HashAction[]): {

@@ -17,10 +17,10 @@ import {
 import { onePut, SEND, SETTLE } from '../../../../src/chapters/operation/one-put/scenario.ts';
 import type { PutAction } from '../../../../src/chapters/operation/one-put/world.ts';
 import { Fold, Random } from '../../../../src/kit/engine.ts';
-import { captionOf, captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRun } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { Narration } from '../../../../src/kit/play/narration.ts';
+import { captionOf, captionText } from '../../../../src/kit/text/caption.ts';
 
 type Played = ReturnType<typeof play>;
 type Moment = ReturnType<typeof momentsOf>[number];

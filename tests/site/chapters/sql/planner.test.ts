@@ -6,8 +6,8 @@ import { partway, routesOf } from '../../../../src/chapters/sql/planner/flights.
 import { staleStatistics } from '../../../../src/chapters/sql/planner/scenario.ts';
 import { QUERY } from '../../../../src/chapters/sql/planner/world.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { keysRead } from '../../../../src/kit/worlds/sql/events.ts';
-import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
+import { keysRead } from '../../../../src/systems/sql/events.ts';
+import { Trial } from '../../../../src/systems/sql/trial.ts';
 import { sentencesAfter } from '../sentences.ts';
 
 type Name = 'query' | 'import' | 'analyze';

@@ -19,10 +19,10 @@ import { rows } from '../../../../src/chapters/sql/rows/scenario.ts';
 import { concurrentInsert } from '../../../../src/chapters/transactions/serializable/predictions.ts';
 import { ownOrders } from '../../../../src/chapters/transactions/serializable/sql/scenario.ts';
 import type { PredictionDeclaration } from '../../../../src/kit/exercise/prediction.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { decodeLink } from '../../../../src/kit/play/link.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
 import type { AnyScenario } from '../../../../src/kit/play/scenario.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
 
 /** Checks the answer of a prediction, and returns the caption at which its link opens. */
 function evidenceOf(prediction: PredictionDeclaration, scenario: AnyScenario, answer: string) {

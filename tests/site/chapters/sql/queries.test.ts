@@ -7,13 +7,13 @@ import { joinMethods, joinSums } from '../../../../src/chapters/sql/joins/method
 import { limits, memory } from '../../../../src/chapters/sql/queries/scenario.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
-import { keysRead } from '../../../../src/kit/worlds/sql/events.ts';
-import { observe } from '../../../../src/kit/worlds/sql/query/observe.ts';
-import { QUERIES, type QueryName, SETUP } from '../../../../src/kit/worlds/sql/query/queries.ts';
-import { type QueryScenario, run } from '../../../../src/kit/worlds/sql/query/scenario.ts';
-import type { QueryEvent } from '../../../../src/kit/worlds/sql/query/world.ts';
-import { openDatabase } from '../../../../src/kit/worlds/sql/recorded-connection.ts';
-import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
+import { keysRead } from '../../../../src/systems/sql/events.ts';
+import { observe } from '../../../../src/systems/sql/query/observe.ts';
+import { QUERIES, type QueryName, SETUP } from '../../../../src/systems/sql/query/queries.ts';
+import { type QueryScenario, run } from '../../../../src/systems/sql/query/scenario.ts';
+import type { QueryEvent } from '../../../../src/systems/sql/query/world.ts';
+import { openDatabase } from '../../../../src/systems/sql/recorded-connection.ts';
+import { Trial } from '../../../../src/systems/sql/trial.ts';
 import { Sqlite } from '../../../support/sqlite.ts';
 import { pageOf } from '../../pages/listings.ts';
 

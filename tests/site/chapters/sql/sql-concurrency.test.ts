@@ -36,15 +36,15 @@ import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import type { AnyScenario } from '../../../../src/kit/play/scenario.ts';
-import { keysRead } from '../../../../src/kit/worlds/sql/events.ts';
+import { keysRead } from '../../../../src/systems/sql/events.ts';
 import {
   openDatabase,
   planOf,
   RecordedConnection,
-} from '../../../../src/kit/worlds/sql/recorded-connection.ts';
-import { shopStatements } from '../../../../src/kit/worlds/sql/shop.ts';
-import { storedTable } from '../../../../src/kit/worlds/sql/stored.ts';
-import { Trial } from '../../../../src/kit/worlds/sql/trial.ts';
+} from '../../../../src/systems/sql/recorded-connection.ts';
+import { shopStatements } from '../../../../src/systems/sql/shop.ts';
+import { storedTable } from '../../../../src/systems/sql/stored.ts';
+import { Trial } from '../../../../src/systems/sql/trial.ts';
 import { pageOf } from '../../pages/listings.ts';
 import { sentencesAfter } from '../sentences.ts';
 import { sentencesOf } from './sentences.ts';

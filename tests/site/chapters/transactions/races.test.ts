@@ -16,7 +16,7 @@ import { ARRIVAL, tilesAt } from '../../../../src/chapters/transactions/races/ti
 import { Committer } from '../../../../src/kit/engine.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { openDatabase } from '../../../../src/kit/worlds/sql/recorded-connection.ts';
+import { openDatabase } from '../../../../src/systems/sql/recorded-connection.ts';
 import { sentencesAfter } from '../sentences.ts';
 import { everyRun } from './race-orders.ts';
 

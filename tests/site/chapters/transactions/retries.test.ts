@@ -8,7 +8,7 @@ import {
   THINK_MS,
 } from '../../../../src/chapters/transactions/retries/scenario.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { Agenda } from '../../../../src/kit/worlds/agenda.ts';
+import { Agenda } from '../../../../src/kit/play/agenda.ts';
 import { framesOf } from '../frames.ts';
 import { eventCaptions } from '../sentences.ts';
 

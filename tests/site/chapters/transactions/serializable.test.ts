@@ -18,10 +18,10 @@ import {
   type ValidationAction,
 } from '../../../../src/chapters/transactions/serializable/world.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { Narration } from '../../../../src/kit/play/narration.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
 import { eventCaptions } from '../sentences.ts';
 
 const run = (read: ReadName, others: readonly number[]) => ({ do: 'run', read, others }) as const;

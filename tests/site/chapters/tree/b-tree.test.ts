@@ -26,7 +26,7 @@ import { KINDS, Workload } from '../../../../src/chapters/tree/b-tree/workload.t
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { liveTables } from '../../../../src/kit/worlds/projections/levels.ts';
+import { liveTables } from '../../../../src/systems/store/projections/levels.ts';
 
 describe('the figure of both trees', () => {
   test('rewinds', () => {

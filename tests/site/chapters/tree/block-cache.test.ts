@@ -4,7 +4,7 @@ import { afterScan } from '../../../../src/chapters/tree/block-cache/predictions
 import { blockCache, SCANNED } from '../../../../src/chapters/tree/block-cache/scenario.ts';
 import { readsByCache } from '../../../../src/chapters/tree/block-cache/sweep.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { blocksInScanOrder, hotBlocks } from '../../../../src/kit/worlds/reads/projection.ts';
+import { blocksInScanOrder, hotBlocks } from '../../../../src/systems/store/reads/projection.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 describe('the figure of the block cache', () => {

@@ -50,7 +50,7 @@ import { Random } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { liveTables } from '../../../../src/kit/worlds/projections/levels.ts';
+import { liveTables } from '../../../../src/systems/store/projections/levels.ts';
 import { sampleSize } from '../../../support/tiers.ts';
 import { FRAME_MS, framesOf } from '../frames.ts';
 import { sentencesAfter } from '../sentences.ts';

@@ -12,7 +12,7 @@ import {
   TableWriter,
   utf8,
 } from '../../../../src/kit/engine.ts';
-import { DATABASE } from '../../../../src/kit/worlds/sqlite/disk.ts';
+import { DATABASE } from '../../../../src/systems/sql/sqlite/disk.ts';
 import { machine } from '../../../support/sqlite-figures.ts';
 
 const ORDERS = 500e6;

@@ -28,7 +28,7 @@ import {
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
-import { tableFile } from '../../../../src/kit/worlds/store/tables.ts';
+import { tableFile } from '../../../../src/systems/store/tables.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
 
 const RANGE_DELETED: MemtableAction[] = [

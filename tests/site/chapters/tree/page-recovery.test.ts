@@ -14,7 +14,7 @@ import { execute } from '../../../../src/chapters/tree/page-recovery/session.ts'
 import { SURVIVORS, shownRange, TOTAL } from '../../../../src/chapters/tree/page-recovery/state.ts';
 import { Random } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { type Fate, RecordingDisk } from '../../../../src/kit/worlds/sqlite/disk.ts';
+import { type Fate, RecordingDisk } from '../../../../src/systems/sql/sqlite/disk.ts';
 import { connectSqlite, machine } from '../../../support/sqlite-figures.ts';
 import { eventCaptions, sentencesAfter } from '../sentences.ts';
 

@@ -16,9 +16,9 @@ import { planCue } from '../../../../src/kit/cue/cue.ts';
 import { Random } from '../../../../src/kit/engine.ts';
 import { checkRun } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { DATABASE } from '../../../../src/kit/worlds/sqlite/disk.ts';
-import { decodePage, pageBytesOf, pageOf } from '../../../../src/kit/worlds/sqlite/page.ts';
-import { Results } from '../../../../src/kit/worlds/sqlite/replay.ts';
+import { DATABASE } from '../../../../src/systems/sql/sqlite/disk.ts';
+import { decodePage, pageBytesOf, pageOf } from '../../../../src/systems/sql/sqlite/page.ts';
+import { Results } from '../../../../src/systems/sql/sqlite/replay.ts';
 import { connectSqlite, machine } from '../../../support/sqlite-figures.ts';
 
 beforeAll(connectSqlite);

@@ -30,7 +30,7 @@ import { trial } from '../../../../src/chapters/tree/read-path/trial.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind, checkSteps } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import { cachedKeys } from '../../../../src/kit/worlds/projections/cache.ts';
+import { cachedKeys } from '../../../../src/systems/store/projections/cache.ts';
 import {
   CACHED_BLOCK_BYTES,
   COUNTER,
@@ -38,7 +38,7 @@ import {
   ORDERS,
   orderKey,
   type ReadAction,
-} from '../../../../src/kit/worlds/reads/world.ts';
+} from '../../../../src/systems/store/reads/world.ts';
 import { eventCaptions } from '../sentences.ts';
 import { sentencesOf } from './suggested-press.ts';
 

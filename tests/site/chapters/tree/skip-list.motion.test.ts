@@ -11,8 +11,8 @@ import {
   type ListAction,
 } from '../../../../src/chapters/tree/skip-list/world.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { Player, type PlayerOf } from '../../../../src/kit/play/player.svelte.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
 import { useFrames, watch } from '../../kit/play/played.ts';
 
 useFrames();

@@ -7,8 +7,8 @@ import { execute as executeRecovery } from '../../../../src/chapters/tree/page-r
 import { open, STORIES } from '../../../../src/chapters/tree/pages/histories.ts';
 import { execute as executePages } from '../../../../src/chapters/tree/pages/session.ts';
 import type { AnyAction } from '../../../../src/kit/play/scenario.ts';
-import { Machine } from '../../../../src/kit/worlds/sqlite/machine.ts';
-import { recordingOf } from '../../../../src/kit/worlds/sqlite/replay.ts';
+import { Machine } from '../../../../src/systems/sql/sqlite/machine.ts';
+import { recordingOf } from '../../../../src/systems/sql/sqlite/replay.ts';
 import { expectRecorded } from '../../../support/golden.ts';
 
 const machine = await Machine.start();

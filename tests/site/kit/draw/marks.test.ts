@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Span } from '../../../../engine/base/layout.ts';
-import { layoutLanes } from '../../../../src/kit/draw/file-lanes.ts';
 import { leafAt, leavesOf, moveByKey } from '../../../../src/kit/draw/hex-grid.ts';
-import { indices, windowOf } from '../../../../src/kit/draw/window.ts';
-import { NO_FILES } from '../../../../src/kit/worlds/projections/files.ts';
+import { indices, windowOf } from '../../../../src/kit/ui/window.ts';
+import { layoutLanes } from '../../../../src/systems/disk/draw/file-lanes.ts';
+import { NO_FILES } from '../../../../src/systems/disk/projection.ts';
 
 const span = (name: string, offset: number, size: number, children: Span[] = []): Span => ({
   name,

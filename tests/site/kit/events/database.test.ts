@@ -3,12 +3,12 @@ import { TICKS_PER_MS } from '../../../../engine/index.ts';
 import { FIRST_CLIENT } from '../../../../engine/sim/cluster-world.ts';
 import { FIRST_STORAGE } from '../../../../engine/sim/database/database-world.ts';
 import { describeEvent } from '../../../../src/kit/events/describe.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import type { DatabaseAction } from '../../../../src/kit/worlds/database/actions.ts';
-import { databaseScenario } from '../../../../src/kit/worlds/database/scenario.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
+import type { DatabaseAction } from '../../../../src/systems/database/actions.ts';
+import { databaseScenario } from '../../../../src/systems/database/scenario.ts';
 import { eventCaptions } from '../../chapters/sentences.ts';
-import { opened } from '../worlds/opened.ts';
+import { opened } from '../../systems/database/opened.ts';
 
 const SECOND = 1_000 * TICKS_PER_MS;
 const COORDINATOR = 1;

@@ -19,7 +19,7 @@ import {
   withHints,
 } from '../../../../src/kit/exercise/progress.ts';
 import { ProgressStorage, type TextStorage } from '../../../../src/kit/exercise/progress-keeper.ts';
-import { PROGRESS_KEY } from '../../../../src/kit/exercise/progress-key.ts';
+import { PROGRESS_KEY } from '../../../../src/kit/page/progress-key.ts';
 import { pageOf } from '../../../../src/site/exercise-pages.ts';
 
 const ID = 'recovery/replay-twice';

@@ -7,8 +7,8 @@ import { heapPage } from '../../../../src/chapters/sql/vacuum/scenario.ts';
 import { memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
 import { type Cue, planCue } from '../../../../src/kit/cue/cue.ts';
 import { isShowing } from '../../../../src/kit/cue/marks.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
 import { captionFor } from '../../../support/captions.ts';
 import { checkCues } from '../../../support/page-cues.ts';
 

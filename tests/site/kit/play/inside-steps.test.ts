@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { replication } from '../../../../src/chapters/distribution/replication/scenario.ts';
 import { FLUSH, memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
 import { narrated, PROMPT, settle, useFrames, watch, write } from './played.ts';
 
 useFrames();

@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { LINK_ACTIONS_MAX, LINK_CHARACTERS_MAX } from '../../../../engine/console/share-link.ts';
 import { isFerrisError } from '../../../../engine/index.ts';
-import { figureOfLink } from '../../../../src/kit/page/link-figure.ts';
 import { EVENTS_MAX, scriptOf } from '../../../../src/kit/play/history.ts';
 import { decodeLink, encodeLink } from '../../../../src/kit/play/link.ts';
+import { figureOfLink } from '../../../../src/kit/play/link-figure.ts';
 import { type LedgerAction, ledger } from './ledger.ts';
 
 const script = scriptOf(ledger);

@@ -1,8 +1,8 @@
 // A scenario with steps and details, and a frame loop that tests advance by hand.
 
 import { beforeEach, vi } from 'vitest';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import type { AnyPlayer } from '../../../../src/kit/play/player.svelte.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
 import { ledger } from './ledger.ts';
 
 export const PROMPT = 'Press the button.';

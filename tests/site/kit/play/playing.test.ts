@@ -3,12 +3,12 @@
 import { describe, expect, test } from 'vitest';
 import { acknowledgedWrites } from '../../../../src/chapters/durability/acknowledged-writes/scenario.ts';
 import { DELETE, FLUSH, memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { cutAndRestart } from '../../../../src/kit/play/crash.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
 import type { AnyAction, AnyScenario } from '../../../../src/kit/play/scenario.ts';
-import { storageLab } from '../../../../src/kit/worlds/lsm/scenario.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
+import { storageLab } from '../../../../src/systems/store/lsm/scenario.ts';
 import { narrated, settle, useFrames, watch, write } from './played.ts';
 
 useFrames();

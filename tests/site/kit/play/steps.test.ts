@@ -1,11 +1,11 @@
 // Tests narration and its pace, by playing a small scenario frame by frame.
 
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
 import { type AnyEvent, type Context, defineScenario } from '../../../../src/kit/play/scenario.ts';
 import { keySteps } from '../../../../src/kit/play/steps.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
 import { sentencesAfter } from '../../chapters/sentences.ts';
 import { ledger } from './ledger.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { FLUSH, memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
 import { Story } from '../../../../src/kit/play/story.svelte.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
 import { Slider } from '../../../../src/kit/ui/slider.svelte.ts';
 import type { Gesture } from '../../../../src/kit/ui/slider-scale.ts';
 import { narrated, PROMPT, settle, useFrames, write } from '../play/played.ts';

@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { Random } from '../../../../engine/base/random.ts';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { type AnyPlayer, Player } from '../../../../src/kit/play/player.svelte.ts';
 import { Story } from '../../../../src/kit/play/story.svelte.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
 import { Slider } from '../../../../src/kit/ui/slider.svelte.ts';
 import { scenarios } from '../../../../src/site/scenarios.ts';
 import { settle, useFrames, watch } from '../play/played.ts';

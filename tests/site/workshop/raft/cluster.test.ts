@@ -1,7 +1,7 @@
 // Tests the simulated cluster and its scheduler, with programs of a few lines.
 
 import { describe, expect, test } from 'vitest';
-import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
+import { programOf } from '../../../../src/tools/runner/program-in-node.ts';
 import { Cluster } from '../../../../src/workshop/raft/sim/cluster.ts';
 import { type ClusterEvent, FIRST_CLIENT } from '../../../../src/workshop/raft/sim/events.ts';
 import { HEALTHY } from '../../../../src/workshop/raft/sim/links.ts';

@@ -1,9 +1,9 @@
 // The costs that are reported after a pass.
 
 import { expect, test } from 'vitest';
-import type { CodeMessage, Harness, Program } from '../../../../src/kit/runner/harness.ts';
-import { judgeCode } from '../../../../src/kit/runner/judge-code.ts';
-import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
+import type { CodeMessage, Harness, Program } from '../../../../src/tools/runner/harness.ts';
+import { judgeCode } from '../../../../src/tools/runner/judge-code.ts';
+import { programOf } from '../../../../src/tools/runner/program-in-node.ts';
 import { withCosts } from '../../../../src/workshop/raft/costs/compare.ts';
 import { raftSolutionOf } from '../../../../src/workshop/raft/solutions.ts';
 

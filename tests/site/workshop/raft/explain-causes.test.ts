@@ -2,8 +2,8 @@
 // judge's schedules.
 
 import { describe, expect, test } from 'vitest';
-import type { Program } from '../../../../src/kit/runner/harness.ts';
-import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
+import type { Program } from '../../../../src/tools/runner/harness.ts';
+import { programOf } from '../../../../src/tools/runner/program-in-node.ts';
 import { describeReplay } from '../../../../src/workshop/raft/figure/describe.ts';
 import { contains } from '../../../../src/workshop/raft/judge/explain/story.ts';
 import { failureIn } from '../../../../src/workshop/raft/judge/outcome-failure.ts';

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { IMPLEMENTATIONS } from '../../../../mutants/raft-workshop/mutants.ts';
-import type { Program } from '../../../../src/kit/runner/harness.ts';
-import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
+import type { Program } from '../../../../src/tools/runner/harness.ts';
+import { programOf } from '../../../../src/tools/runner/program-in-node.ts';
 import { failureOf } from '../../../../src/workshop/raft/judge/failure.ts';
 import type { ServerState } from '../../../../src/workshop/raft/judge/replay.ts';
 import type { ClusterEvent } from '../../../../src/workshop/raft/sim/events.ts';

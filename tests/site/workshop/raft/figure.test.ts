@@ -1,10 +1,10 @@
 // The replay figure's rows, server states and captions.
 
 import { expect, test } from 'vitest';
-import { captionText } from '../../../../src/kit/play/caption.ts';
 import { missingPhrases } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { Player } from '../../../../src/kit/play/player.svelte.ts';
+import { captionText } from '../../../../src/kit/text/caption.ts';
 import { exampleOf } from '../../../../src/workshop/raft/examples/examples.ts';
 import { describeReplay } from '../../../../src/workshop/raft/figure/describe.ts';
 import { lanesOf, outagesOf, rowsOf } from '../../../../src/workshop/raft/figure/diagram.ts';

@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { firstFailure } from '../../../../mutants/raft-workshop/verdict.ts';
-import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
+import { programOf } from '../../../../src/tools/runner/program-in-node.ts';
 import { raftHarnessOf } from '../../../../src/workshop/raft/checks.ts';
 import { raftSolutionOf } from '../../../../src/workshop/raft/solutions.ts';
 

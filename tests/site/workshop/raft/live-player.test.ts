@@ -2,9 +2,9 @@
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { LivePlayer } from '../../../../src/kit/play/live-player.svelte.ts';
-import type { Program } from '../../../../src/kit/runner/harness.ts';
-import { loadProgram } from '../../../../src/kit/runner/program.ts';
-import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
+import type { Program } from '../../../../src/tools/runner/harness.ts';
+import { loadProgram } from '../../../../src/tools/runner/program.ts';
+import { programOf } from '../../../../src/tools/runner/program-in-node.ts';
 import { connect } from '../../../../src/workshop/raft/live/run/connection.ts';
 import { posterOf } from '../../../../src/workshop/raft/live/run/poster.ts';
 import { RaftSource } from '../../../../src/workshop/raft/live/run/raft-source.svelte.ts';

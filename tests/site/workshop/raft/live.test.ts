@@ -1,8 +1,8 @@
 // Tests the live Raft cluster without a browser: the run, its views, and the player that follows it.
 
 import { describe, expect, test } from 'vitest';
-import type { Program } from '../../../../src/kit/runner/harness.ts';
-import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
+import type { Program } from '../../../../src/tools/runner/harness.ts';
+import { programOf } from '../../../../src/tools/runner/program-in-node.ts';
 import { failureOf } from '../../../../src/workshop/raft/judge/failure.ts';
 import { choicesOf } from '../../../../src/workshop/raft/live/code-choices.ts';
 import { cargoOf } from '../../../../src/workshop/raft/live/run/cargo.ts';

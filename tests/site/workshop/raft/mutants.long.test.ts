@@ -10,8 +10,8 @@ import {
   sizeMutants,
 } from '../../../../mutants/raft-workshop/mutants.ts';
 import { firstFailure } from '../../../../mutants/raft-workshop/verdict.ts';
-import type { Program } from '../../../../src/kit/runner/harness.ts';
-import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
+import type { Program } from '../../../../src/tools/runner/harness.ts';
+import { programOf } from '../../../../src/tools/runner/program-in-node.ts';
 import { raftHarnessOf } from '../../../../src/workshop/raft/checks.ts';
 import { checksOf } from '../../../../src/workshop/raft/judge/cases.ts';
 import { findViolation } from '../../../../src/workshop/raft/judge/search.ts';

@@ -2,7 +2,7 @@
 // because a failover plays for ten seconds.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { PROGRESS_KEY } from '../../../../src/kit/exercise/progress-key.ts';
+import { PROGRESS_KEY } from '../../../../src/kit/page/progress-key.ts';
 import type { LivePlayer } from '../../../../src/kit/play/live-player.svelte.ts';
 import type { RaftSource } from '../../../../src/workshop/raft/live/run/raft-source.svelte.ts';
 import { press } from '../../../support/browser/figure.ts';

@@ -1,8 +1,8 @@
 // Shrinking, on a small election protocol that counts ticks and does not save its vote.
 
 import { describe, expect, test } from 'vitest';
-import type { Program } from '../../../../src/kit/runner/harness.ts';
-import { programOf } from '../../../../src/kit/runner/program-in-node.ts';
+import type { Program } from '../../../../src/tools/runner/harness.ts';
+import { programOf } from '../../../../src/tools/runner/program-in-node.ts';
 import { failureOf } from '../../../../src/workshop/raft/judge/failure.ts';
 import type { Replay, Violation } from '../../../../src/workshop/raft/judge/replay.ts';
 import { Safety } from '../../../../src/workshop/raft/judge/safety.ts';

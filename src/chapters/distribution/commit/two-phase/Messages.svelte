@@ -5,8 +5,8 @@
 
 import { ramp } from '../../../../kit/draw/ramp.ts';
 import type { PlayerOf } from '../../../../kit/play/player.svelte.ts';
-import { letterOf } from '../../../../kit/worlds/nodes.ts';
-import type { MessageView } from '../../../../kit/worlds/projections/cluster-network.ts';
+import { letterOf } from '../../../../kit/text/nodes.ts';
+import type { MessageView } from '../../../../systems/raft/projection/network.ts';
 import { FOR_TICKS } from './actions.ts';
 import type { twoPhase } from './scenario.ts';
 import { isBetweenServers, PARTICIPANTS } from './world.ts';

@@ -8,13 +8,9 @@ import {
   optional,
 } from '../../../../kit/play/action-schema.ts';
 import type { ActionButton } from '../../../../kit/play/scenario.ts';
-import { letterOf } from '../../../../kit/worlds/nodes.ts';
-import {
-  clusterLabel,
-  parseClusterAction,
-  withTiming,
-} from '../../../../kit/worlds/raft/actions.ts';
-import { ms } from '../../../../kit/worlds/time.ts';
+import { letterOf } from '../../../../kit/text/nodes.ts';
+import { ms } from '../../../../kit/text/time.ts';
+import { clusterLabel, parseClusterAction, withTiming } from '../../../../systems/raft/actions.ts';
 import { COORDINATORS, type Payment, type TwoPhaseAction, VERBS } from './world.ts';
 
 const AMOUNT_MAX = 1000;

@@ -3,7 +3,7 @@
 import type { Check } from '../../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../../kit/exercise/history.ts';
 import { correct, incorrect } from '../../../../kit/exercise/verdicts.ts';
-import { lettersText } from '../../../../kit/worlds/nodes.ts';
+import { lettersText } from '../../../../kit/text/nodes.ts';
 import { inDoubt, type TwoPhaseState } from './projection.ts';
 import { type FigureEvent, PARTICIPANTS, type TwoPhaseAction } from './world.ts';
 

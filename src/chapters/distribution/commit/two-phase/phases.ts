@@ -2,7 +2,7 @@
 
 import type { Recorded } from '../../../../kit/engine.ts';
 import type { Passage, StepDraft } from '../../../../kit/play/steps.ts';
-import { letterOf, lettersText } from '../../../../kit/worlds/nodes.ts';
+import { letterOf, lettersText } from '../../../../kit/text/nodes.ts';
 import type { TwoPhaseState } from './projection.ts';
 import type { FigureEvent } from './world.ts';
 

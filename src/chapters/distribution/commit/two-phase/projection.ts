@@ -11,7 +11,7 @@ import {
   type ClusterState,
   clusterProjection,
   nodeOf,
-} from '../../../../kit/worlds/projections/cluster.ts';
+} from '../../../../systems/raft/projection/state.ts';
 import { COORDINATORS, type FigureEvent, PARTICIPANTS, SETUP } from './world.ts';
 
 interface AccountView {

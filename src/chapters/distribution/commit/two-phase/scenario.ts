@@ -2,8 +2,8 @@
 // can be lost.
 
 import { defineScenario } from '../../../../kit/play/scenario.ts';
-import { shortenCluster } from '../../../../kit/worlds/raft/actions.ts';
-import { ms } from '../../../../kit/worlds/time.ts';
+import { ms } from '../../../../kit/text/time.ts';
+import { shortenCluster } from '../../../../systems/raft/actions.ts';
 import {
   COORDINATOR,
   labelTwoPhase,

@@ -3,7 +3,7 @@
 
 import { FIRST_CLIENT, type Recorded } from '../../../../kit/engine.ts';
 import { type Passage, STEPS_MAX, type StepDraft } from '../../../../kit/play/steps.ts';
-import { letterOf, lettersText } from '../../../../kit/worlds/nodes.ts';
+import { letterOf, lettersText } from '../../../../kit/text/nodes.ts';
 import { PHASES, type Phase, phaseOf } from './phases.ts';
 import { inDoubt, isDown, type TwoPhaseState } from './projection.ts';
 import { type FigureEvent, isBetweenServers, PARTICIPANTS, type TwoPhaseAction } from './world.ts';

@@ -14,8 +14,8 @@ import {
   type WorldEvent,
 } from '../../../../kit/engine.ts';
 import type { Context } from '../../../../kit/play/scenario.ts';
-import type { Timed } from '../../../../kit/worlds/raft/actions.ts';
-import { ms } from '../../../../kit/worlds/time.ts';
+import { ms } from '../../../../kit/text/time.ts';
+import type { Timed } from '../../../../systems/raft/actions.ts';
 
 /** The simulator actions that the figure accepts. */
 export const VERBS = ['run', 'crash', 'restart', 'drop', 'delay'] as const;

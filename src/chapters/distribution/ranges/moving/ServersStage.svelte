@@ -3,9 +3,9 @@
 // key has a bar for its requests per second, and the latest orders are cards in their ranges.
 
 import Server from '../../../../kit/draw/Server.svelte';
-import ServerRow from '../../../../kit/draw/ServerRow.svelte';
-import { STORAGE } from '../../../../kit/worlds/database/small-cluster.ts';
-import { letterOf } from '../../../../kit/worlds/nodes.ts';
+import { letterOf } from '../../../../kit/text/nodes.ts';
+import { STORAGE } from '../../../../systems/database/small-cluster.ts';
+import ServerRow from '../../../../systems/raft/draw/ServerRow.svelte';
 import { PER_SECOND, PRODUCT_KEYS } from './load.ts';
 import { lastReport, type MovingState, recentOrders, requestRates } from './projection.ts';
 import { ordersIn, rowsOf } from './rebalance.ts';

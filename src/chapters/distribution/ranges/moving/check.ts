@@ -4,7 +4,7 @@
 import type { Verdict } from '../../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../../kit/exercise/verdicts.ts';
-import { plural } from '../../../../kit/ui/format.ts';
+import { plural } from '../../../../kit/text/format.ts';
 import { PER_SECOND } from './load.ts';
 import { type MovingState, requestRates } from './projection.ts';
 import { balance } from './scenario.ts';

@@ -8,7 +8,7 @@ import {
   TICKS_PER_MS,
   utf8,
 } from '../../../../kit/engine.ts';
-import type { Load } from '../../../../kit/worlds/database/small-cluster.ts';
+import type { Load } from '../../../../systems/database/small-cluster.ts';
 
 /** Requests per second for each product. */
 const PRODUCTS = {

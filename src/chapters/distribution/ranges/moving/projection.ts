@@ -1,8 +1,8 @@
 // The state of the rebalancing figures: the range map, and the load on each range in each second.
 
 import type { Recorded } from '../../../../kit/engine.ts';
-import { rangeAt } from '../../../../kit/worlds/database/key-range.ts';
-import { STORAGE } from '../../../../kit/worlds/database/small-cluster.ts';
+import { rangeAt } from '../../../../systems/database/key-range.ts';
+import { STORAGE } from '../../../../systems/database/small-cluster.ts';
 import { callOf, type LoadName, PER_SECOND } from './load.ts';
 import type { BusyRange, MovingEvent } from './world.ts';
 

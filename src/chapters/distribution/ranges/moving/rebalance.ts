@@ -2,9 +2,9 @@
 // move ranges.
 
 import type { ActionButton } from '../../../../kit/play/scenario.ts';
-import { rangeAt } from '../../../../kit/worlds/database/key-range.ts';
-import { STORAGE } from '../../../../kit/worlds/database/small-cluster.ts';
-import { letterOf } from '../../../../kit/worlds/nodes.ts';
+import { letterOf } from '../../../../kit/text/nodes.ts';
+import { rangeAt } from '../../../../systems/database/key-range.ts';
+import { STORAGE } from '../../../../systems/database/small-cluster.ts';
 import { type LoadName, loadOf, ORDER_KEYS, PER_SECOND, PRODUCT_KEYS } from './load.ts';
 import { lastReport, type MovingState, recentOrders, requestRates } from './projection.ts';
 import type { BusyRange, MovingAction } from './world.ts';

@@ -2,8 +2,8 @@
 
 import { oneOf } from '../../../../kit/play/action-schema.ts';
 import { defineScenario, type Scenario } from '../../../../kit/play/scenario.ts';
-import { STORAGE } from '../../../../kit/worlds/database/small-cluster.ts';
-import { letterOf } from '../../../../kit/worlds/nodes.ts';
+import { letterOf } from '../../../../kit/text/nodes.ts';
+import { STORAGE } from '../../../../systems/database/small-cluster.ts';
 import { LOADS, ORDER_KEYS, PRODUCT_KEYS } from './load.ts';
 import { type MovingState, project } from './projection.ts';
 import { choicesIn } from './rebalance.ts';

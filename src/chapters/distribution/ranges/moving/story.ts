@@ -1,12 +1,12 @@
 // The sentences of the rebalancing figures.
 
 import type { Descriptions } from '../../../../kit/events/description.ts';
-import { code, sentence } from '../../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../../kit/play/steps.ts';
-import { grouped, listText } from '../../../../kit/ui/format.ts';
-import { rangeAt } from '../../../../kit/worlds/database/key-range.ts';
-import { STORAGE } from '../../../../kit/worlds/database/small-cluster.ts';
-import { letterOf } from '../../../../kit/worlds/nodes.ts';
+import { grouped, listText } from '../../../../kit/text/format.ts';
+import { letterOf } from '../../../../kit/text/nodes.ts';
+import { code, sentence } from '../../../../kit/text/sentence.ts';
+import { rangeAt } from '../../../../systems/database/key-range.ts';
+import { STORAGE } from '../../../../systems/database/small-cluster.ts';
 import type { LoadName } from './load.ts';
 import { isComplete, type MovingState, requestRates } from './projection.ts';
 import type { MovingAction, MovingEvent } from './world.ts';

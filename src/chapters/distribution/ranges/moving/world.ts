@@ -15,7 +15,7 @@ import {
   type WorldEvent,
 } from '../../../../kit/engine.ts';
 import type { Context } from '../../../../kit/play/scenario.ts';
-import { SmallCluster, STORAGE } from '../../../../kit/worlds/database/small-cluster.ts';
+import { SmallCluster, STORAGE } from '../../../../systems/database/small-cluster.ts';
 import { CLIENTS, type LoadName, loadOf, PRODUCT_KEYS, VALUE } from './load.ts';
 
 export type MovingAction =

@@ -1,11 +1,11 @@
 <script lang="ts">
 // The figure in which the three sync modes race, until the reader cuts the power.
 import { ramp } from '../../../../kit/draw/ramp.ts';
-import SyncLane from '../../../../kit/draw/SyncLane.svelte';
-import { clientAt } from '../../../../kit/draw/sync-lane.ts';
 import { Player } from '../../../../kit/play/player.svelte.ts';
 import type { Button } from '../../../../kit/ui/Actions.svelte';
 import Figure from '../../../../kit/ui/Figure.svelte';
+import SyncLane from '../../../../systems/store/draw/SyncLane.svelte';
+import { clientAt } from '../../../../systems/store/draw/sync-lane.ts';
 import { atRisk } from './projection.ts';
 import { syncRace } from './scenario.ts';
 import { CACHE_X, SIZE, tilesOf } from './tiles.ts';

@@ -1,7 +1,7 @@
 // The scenario of the race between the three sync modes.
 
 import { defineScenario } from '../../../../kit/play/scenario.ts';
-import { plural } from '../../../../kit/ui/format.ts';
+import { plural } from '../../../../kit/text/format.ts';
 import { NO_RACE, projectRace, type RaceState } from './projection.ts';
 import { narrate } from './story.ts';
 import { MODES, type RaceAction, type RaceEvent, RaceWorld } from './world.ts';

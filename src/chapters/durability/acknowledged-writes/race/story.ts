@@ -1,7 +1,7 @@
 // The steps of the race. Its phases are spans of virtual time, and a power cut may end any of them.
 
-import { code, sentence } from '../../../../kit/play/sentence.ts';
 import type { Passage, StepDraft, StepDrafts } from '../../../../kit/play/steps.ts';
+import { code, sentence } from '../../../../kit/text/sentence.ts';
 import type { RaceState } from './projection.ts';
 import { RACE_TICKS, type RaceAction, type RaceEvent } from './world.ts';
 

@@ -6,7 +6,7 @@ import {
   type Point,
   type Tile,
   tripFrom,
-} from '../../../../kit/draw/sync-lane.ts';
+} from '../../../../systems/store/draw/sync-lane.ts';
 import type { LaneState } from './projection.ts';
 import { TRIP_TICKS } from './world.ts';
 

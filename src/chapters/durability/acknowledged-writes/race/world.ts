@@ -11,7 +11,7 @@
 
 import type { EngineEvent, SyncMode } from '../../../../kit/engine.ts';
 import type { Context, Cut } from '../../../../kit/play/scenario.ts';
-import { NEVER, TimedStore } from '../../../../kit/worlds/store/timed-store.ts';
+import { NEVER, TimedStore } from '../../../../systems/store/timed-store.ts';
 
 export const MODES: readonly SyncMode[] = ['none', 'normal', 'full'];
 export const RACE_TICKS = 225;

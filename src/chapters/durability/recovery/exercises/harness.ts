@@ -19,8 +19,8 @@ import {
   utf8,
   WAL_FORMAT,
 } from '../../../../kit/engine.ts';
-import type { Answer, Case, Harness, Program } from '../../../../kit/runner/harness.ts';
-import { shown } from '../../../../kit/runner/shown.ts';
+import type { Answer, Case, Harness, Program } from '../../../../tools/runner/harness.ts';
+import { shown } from '../../../../tools/runner/shown.ts';
 
 /** The argument that the reader's function receives for each log record. */
 interface Deposit {

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: delete a key from a hash chain.
 import type { Snippet } from 'svelte';
-import CodeExercise from '../../../../kit/runner/CodeExercise.svelte';
+import CodeExercise from '../../../../tools/runner/CodeExercise.svelte';
 import { DELETE_SOLUTION, DELETE_START } from './answers.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();

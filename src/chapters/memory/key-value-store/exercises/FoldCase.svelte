@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: write a store with case-insensitive keys.
 import type { Snippet } from 'svelte';
-import CodeExercise from '../../../../kit/runner/CodeExercise.svelte';
+import CodeExercise from '../../../../tools/runner/CodeExercise.svelte';
 import { FOLD_SOLUTION, FOLD_START } from './answers.ts';
 import { TABLE_NAMES } from './table-names.ts';
 

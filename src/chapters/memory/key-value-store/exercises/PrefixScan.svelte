@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: write a prefix scan over an unordered hash table.
 import type { Snippet } from 'svelte';
-import CodeExercise from '../../../../kit/runner/CodeExercise.svelte';
+import CodeExercise from '../../../../tools/runner/CodeExercise.svelte';
 import { PREFIX_SOLUTION, PREFIX_START } from './answers.ts';
 import { TABLE_NAMES } from './table-names.ts';
 

@@ -2,8 +2,8 @@
 // engine's hash table, and the reader's result is compared with that of the engine's own delete.
 
 import { HashTable, Random, text, utf8 } from '../../../../kit/engine.ts';
-import type { Answer, Case, Harness } from '../../../../kit/runner/harness.ts';
-import { shown } from '../../../../kit/runner/shown.ts';
+import type { Answer, Case, Harness } from '../../../../tools/runner/harness.ts';
+import { shown } from '../../../../tools/runner/shown.ts';
 
 interface Entry {
   readonly key: string;

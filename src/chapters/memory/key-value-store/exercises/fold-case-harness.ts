@@ -2,8 +2,8 @@
 // hash table, which compares keys as raw bytes.
 
 import { Random } from '../../../../kit/engine.ts';
-import type { Answer, Case, Harness } from '../../../../kit/runner/harness.ts';
-import { listOf, shown } from '../../../../kit/runner/shown.ts';
+import type { Answer, Case, Harness } from '../../../../tools/runner/harness.ts';
+import { listOf, shown } from '../../../../tools/runner/shown.ts';
 import { helperKeyCollision } from './helper-keys.ts';
 import { TextTable } from './text-table.ts';
 

@@ -1,7 +1,7 @@
 // Detects an answer whose own table entries, such as `ann:ttl`, collide with a caller's keys. The
 // keys to try come from the table, so the check does not depend on a naming scheme.
 
-import { shown } from '../../../../kit/runner/shown.ts';
+import { shown } from '../../../../tools/runner/shown.ts';
 import type { TextTable } from './text-table.ts';
 
 /** Describes a collision, if there is one. `key`, in lowercase, must be the only key that was put. */

@@ -1,7 +1,7 @@
 // Test cases for the exercise of scanning an unordered hash table by key prefix.
 
-import type { Answer, Case, Harness } from '../../../../kit/runner/harness.ts';
-import { listOf, shown } from '../../../../kit/runner/shown.ts';
+import type { Answer, Case, Harness } from '../../../../tools/runner/harness.ts';
+import { listOf, shown } from '../../../../tools/runner/shown.ts';
 import { TextTable } from './text-table.ts';
 
 type Pair = readonly [key: string, value: string];

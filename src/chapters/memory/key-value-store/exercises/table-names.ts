@@ -1,6 +1,6 @@
 // Editor completions for the table that the exercises pass to the reader's code (text-table.ts).
 
-import type { KnownName } from '../../../../kit/runner/known-names.ts';
+import type { KnownName } from '../../../../tools/runner/known-names.ts';
 
 export const TABLE_NAMES: readonly KnownName[] = [
   {

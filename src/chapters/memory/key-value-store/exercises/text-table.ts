@@ -1,7 +1,7 @@
 // A string-based wrapper of the engine's hash table, which the exercises pass to the reader's code.
 
 import { HashTable, text, utf8 } from '../../../../kit/engine.ts';
-import { shown } from '../../../../kit/runner/shown.ts';
+import { shown } from '../../../../tools/runner/shown.ts';
 
 export class TextTable {
   readonly #table = new HashTable();

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: write a reverse range scan.
 import type { Snippet } from 'svelte';
-import CodeExercise from '../../../../kit/runner/CodeExercise.svelte';
+import CodeExercise from '../../../../tools/runner/CodeExercise.svelte';
 import { SOLUTION, START } from './answers.ts';
 import { CURSOR_NAMES } from './cursor-names.ts';
 

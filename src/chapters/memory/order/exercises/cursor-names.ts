@@ -1,6 +1,6 @@
 // Editor completions for the cursor that the exercise passes to the reader's code.
 
-import type { KnownName } from '../../../../kit/runner/known-names.ts';
+import type { KnownName } from '../../../../tools/runner/known-names.ts';
 
 export const CURSOR_NAMES: readonly KnownName[] = [
   {

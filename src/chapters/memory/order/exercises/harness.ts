@@ -3,8 +3,8 @@
 // fails.
 
 import { KIND_PUT, Memtable, SEQUENCE_MAX, text, utf8 } from '../../../../kit/engine.ts';
-import type { Answer, Case, Harness } from '../../../../kit/runner/harness.ts';
-import { listOf, shown } from '../../../../kit/runner/shown.ts';
+import type { Answer, Case, Harness } from '../../../../tools/runner/harness.ts';
+import { listOf, shown } from '../../../../tools/runner/shown.ts';
 
 type Pair = readonly [key: string, value: string];
 

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: fix a port of `readVarint` that returns wrong results above 2147483647.
 import type { Snippet } from 'svelte';
-import CodeExercise from '../../../../kit/runner/CodeExercise.svelte';
+import CodeExercise from '../../../../tools/runner/CodeExercise.svelte';
 import { SOLUTION, START } from './answers.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();

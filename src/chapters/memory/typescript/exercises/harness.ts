@@ -1,8 +1,8 @@
 // Test cases for the `readVarint` exercise. The engine encodes each value for the reader to decode.
 
 import { Random, varintSize, writeVarint } from '../../../../kit/engine.ts';
-import type { Answer, Case, Harness } from '../../../../kit/runner/harness.ts';
-import { shown } from '../../../../kit/runner/shown.ts';
+import type { Answer, Case, Harness } from '../../../../tools/runner/harness.ts';
+import { shown } from '../../../../tools/runner/shown.ts';
 
 function bytesOf(value: number): Uint8Array {
   const bytes = new Uint8Array(varintSize(value));

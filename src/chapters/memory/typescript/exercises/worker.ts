@@ -1,6 +1,6 @@
 // The worker that runs the reader's code for the `readVarint` exercise.
 
-import { serve } from '../../../../kit/runner/serve.ts';
+import { serve } from '../../../../tools/runner/serve.ts';
 import { harness } from './harness.ts';
 
 serve(harness);

@@ -1,10 +1,10 @@
 <script lang="ts">
 // The rows of the table and the entries of its index, as two grids of cells in key order. An entry
 // waits unseen over its row, and moves to its place in the index when it is written.
-import '../../../../kit/draw/sql/key-states.css';
+import '../../../../systems/sql/draw/key-states.css';
 import Table from '../../../../kit/draw/Table.svelte';
-import { cssPercent, listText } from '../../../../kit/ui/format.ts';
-import { orderRows } from '../../../../kit/worlds/sql/shop.ts';
+import { cssPercent, listText } from '../../../../kit/text/format.ts';
+import { orderRows } from '../../../../systems/sql/shop.ts';
 import type { ScatteredState } from './scenario.ts';
 import { SIZE } from './world.ts';
 

@@ -8,8 +8,8 @@ await prepare(scatteredRows);
 <script lang="ts">
 // Figure: the rows that match a query are scattered in the table, and adjacent in an index.
 import Figure from '../../../../kit/ui/Figure.svelte';
-import { plural } from '../../../../kit/ui/format.ts';
-import Statement from '../../../../kit/draw/sql/Statement.svelte';
+import { plural } from '../../../../kit/text/format.ts';
+import Statement from '../../../../systems/sql/draw/Statement.svelte';
 import Grids from './Grids.svelte';
 import { conditionOf, queryOf } from './world.ts';
 

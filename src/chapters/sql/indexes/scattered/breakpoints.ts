@@ -1,6 +1,6 @@
 // The code behind the steps of the scattered rows figure.
 
-import { type Breakpoints, labeled } from '../../../../kit/code/breakpoint.ts';
+import { type Breakpoints, labeled } from '../../../../kit/play/breakpoint.ts';
 
 export default {
   choice: {

@@ -3,13 +3,10 @@
 
 import type { Store } from '../../../../kit/engine.ts';
 import type { Context } from '../../../../kit/play/scenario.ts';
-import { idOf, isData, type SqlEvent } from '../../../../kit/worlds/sql/events.ts';
-import {
-  openDatabase,
-  RecordedConnection,
-} from '../../../../kit/worlds/sql/recorded-connection.ts';
-import { shopStatements } from '../../../../kit/worlds/sql/shop.ts';
-import { storedKeys } from '../../../../kit/worlds/sql/stored.ts';
+import { idOf, isData, type SqlEvent } from '../../../../systems/sql/events.ts';
+import { openDatabase, RecordedConnection } from '../../../../systems/sql/recorded-connection.ts';
+import { shopStatements } from '../../../../systems/sql/shop.ts';
+import { storedKeys } from '../../../../systems/sql/stored.ts';
 
 export const SIZE = { customers: 30, orders: 120 };
 export const FIRST_CUSTOMER = 14;

@@ -1,8 +1,8 @@
 <script lang="ts">
 // Exercise: prevent write skew under snapshot isolation.
 import type { Snippet } from 'svelte';
-import CodeExercise from '../../../../kit/runner/CodeExercise.svelte';
-import { TRANSACTION_NAMES } from '../../../../kit/worlds/transactions/transaction-names.ts';
+import CodeExercise from '../../../../tools/runner/CodeExercise.svelte';
+import { TRANSACTION_NAMES } from '../../../../tools/runner/transactions/transaction-names.ts';
 import { KEEP_ONE_SOLUTION, KEEP_ONE_START } from './answers.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();

@@ -2,9 +2,13 @@
 // isolation, and the reader's function must ensure that one stays on call. The doctors run separate
 // instances of the program, so they share only the database.
 
-import type { Case, Harness } from '../../../../kit/runner/harness.ts';
-import { inEveryOrder } from '../../../../kit/worlds/transactions/every-order.ts';
-import { type Db, firstFailure, withDatabase } from '../../../../kit/worlds/transactions/trial.ts';
+import type { Case, Harness } from '../../../../tools/runner/harness.ts';
+import { inEveryOrder } from '../../../../tools/runner/transactions/every-order.ts';
+import {
+  type Db,
+  firstFailure,
+  withDatabase,
+} from '../../../../tools/runner/transactions/trial.ts';
 
 const ANN = { name: 'Ann', argument: 'ann' };
 const BOB = { name: 'Bob', argument: 'bob' };

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: sell tickets correctly at READ COMMITTED, in every interleaving.
 import type { Snippet } from 'svelte';
-import CodeExercise from '../../../../kit/runner/CodeExercise.svelte';
+import CodeExercise from '../../../../tools/runner/CodeExercise.svelte';
 import { SELL_SOLUTION, SELL_START } from './answers.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();

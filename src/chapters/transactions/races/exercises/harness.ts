@@ -2,14 +2,14 @@
 // transaction, in every interleaving of their statements and commits.
 
 import { FerrisError, findDeadlock, LockManager } from '../../../../kit/engine.ts';
+import { plural } from '../../../../kit/text/format.ts';
+import { openDatabase } from '../../../../systems/sql/recorded-connection.ts';
 import {
   type Case,
   type Harness,
   type Program,
   thrownText,
-} from '../../../../kit/runner/harness.ts';
-import { plural } from '../../../../kit/ui/format.ts';
-import { openDatabase } from '../../../../kit/worlds/sql/recorded-connection.ts';
+} from '../../../../tools/runner/harness.ts';
 import { LockingTransaction, type QueryResult } from '../locking-transaction.ts';
 import { postgresResult, supportedStatement, UnsupportedStatement } from './statement-forms.ts';
 

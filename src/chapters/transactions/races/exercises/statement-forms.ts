@@ -9,7 +9,7 @@
 // parameters, and one space between tokens. `#` marks an integer that was a parameter or in quotes,
 // whose type PostgreSQL has to infer from the other operand.
 
-import { shortened } from '../../../../kit/runner/harness.ts';
+import { shortened } from '../../../../tools/runner/harness.ts';
 import type { QueryResult } from '../locking-transaction.ts';
 
 const oneOf = (...patterns: string[]): string => `(?:${patterns.join('|')})`;

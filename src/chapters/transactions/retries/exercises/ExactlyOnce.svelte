@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: write a client that counts each click exactly once over a lossy network.
 import type { Snippet } from 'svelte';
-import CodeExercise from '../../../../kit/runner/CodeExercise.svelte';
+import CodeExercise from '../../../../tools/runner/CodeExercise.svelte';
 import { SOLUTION, START } from './answers.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();

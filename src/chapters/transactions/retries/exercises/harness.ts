@@ -7,14 +7,14 @@ import {
   type Program,
   ProgramError,
   thrownText,
-} from '../../../../kit/runner/harness.ts';
-import { lineOf } from '../../../../kit/runner/program.ts';
+} from '../../../../tools/runner/harness.ts';
+import { lineOf } from '../../../../tools/runner/program.ts';
 import {
   type Db,
   firstFailure,
   sequencesOf,
   withDatabase,
-} from '../../../../kit/worlds/transactions/trial.ts';
+} from '../../../../tools/runner/transactions/trial.ts';
 import { type Call, type Fate, LossyNetwork } from './network.ts';
 import { OtherClient } from './other-client.ts';
 

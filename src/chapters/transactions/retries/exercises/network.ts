@@ -8,10 +8,10 @@
 // The database is a real in-memory one. Every method that writes crosses the simulated network, and
 // reads always succeed.
 
-import { ProgramError, thrownText } from '../../../../kit/runner/harness.ts';
-import type { VirtualTime } from '../../../../kit/runner/virtual-time.ts';
-import type { Db } from '../../../../kit/worlds/transactions/trial.ts';
-import type { Tx } from '../../../../kit/worlds/transactions/watched-transaction.ts';
+import { ProgramError, thrownText } from '../../../../tools/runner/harness.ts';
+import type { Db } from '../../../../tools/runner/transactions/trial.ts';
+import type { Tx } from '../../../../tools/runner/transactions/watched-transaction.ts';
+import type { VirtualTime } from '../../../../tools/runner/virtual-time.ts';
 
 /** The outcome of one call. Outside a transaction, the first two losses are the same. */
 export type Fate = 'delivered' | 'begin lost' | 'commit lost' | 'response lost';

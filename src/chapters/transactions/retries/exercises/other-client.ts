@@ -1,8 +1,8 @@
 // A second client, which counts its own clicks with a separate instance of the reader's program.
 // Its network loses nothing.
 
-import type { Answer, Program } from '../../../../kit/runner/harness.ts';
-import type { Db } from '../../../../kit/worlds/transactions/trial.ts';
+import type { Answer, Program } from '../../../../tools/runner/harness.ts';
+import type { Db } from '../../../../tools/runner/transactions/trial.ts';
 import { LossyNetwork } from './network.ts';
 
 /** Above the first client's click numbers, so that IDs do not arrive in order. */

@@ -1,8 +1,8 @@
 <script lang="ts">
 // Exercise: prevent a phantom by reading the right key range.
 import type { Snippet } from 'svelte';
-import CodeExercise from '../../../../kit/runner/CodeExercise.svelte';
-import { TRANSACTION_NAMES } from '../../../../kit/worlds/transactions/transaction-names.ts';
+import CodeExercise from '../../../../tools/runner/CodeExercise.svelte';
+import { TRANSACTION_NAMES } from '../../../../tools/runner/transactions/transaction-names.ts';
 import { BOOK_ROOM_SOLUTION, BOOK_ROOM_START } from './answers.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();

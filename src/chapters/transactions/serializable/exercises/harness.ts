@@ -2,19 +2,22 @@
 // hour, so bookings with different keys can overlap. The reader's function must read exactly the
 // keys at which an overlap is possible. Each request runs a separate instance of the program.
 
-import type { Case, Harness, Program } from '../../../../kit/runner/harness.ts';
-import { inEveryOrder, type OrderResult } from '../../../../kit/worlds/transactions/every-order.ts';
+import type { Case, Harness, Program } from '../../../../tools/runner/harness.ts';
+import {
+  inEveryOrder,
+  type OrderResult,
+} from '../../../../tools/runner/transactions/every-order.ts';
 import {
   type Db,
   firstFailure,
   sequencesOf,
   withDatabase,
-} from '../../../../kit/worlds/transactions/trial.ts';
+} from '../../../../tools/runner/transactions/trial.ts';
 import {
   type Calls,
   noCalls,
   watched,
-} from '../../../../kit/worlds/transactions/watched-transaction.ts';
+} from '../../../../tools/runner/transactions/watched-transaction.ts';
 
 const HOUR = 60;
 const TEN = 10 * HOUR;

@@ -1,10 +1,10 @@
 <script lang="ts">
 // Ann's and Bob's transactions, and the table that they share. A frame is a range that Ann read.
 import Laptop from '../../../../kit/draw/Laptop.svelte';
-import IndexedTable from '../../../../kit/draw/sql/IndexedTable.svelte';
-import { covers, stretchesOf } from '../../../../kit/draw/sql/key-strip.ts';
-import type { Row, RowListData } from '../../../../kit/draw/sql/row-list.ts';
-import Statement from '../../../../kit/draw/sql/Statement.svelte';
+import IndexedTable from '../../../../systems/sql/draw/IndexedTable.svelte';
+import { covers, stretchesOf } from '../../../../systems/sql/draw/key-strip.ts';
+import type { Row, RowListData } from '../../../../systems/sql/draw/row-list.ts';
+import Statement from '../../../../systems/sql/draw/Statement.svelte';
 import {
   bare,
   idOf,
@@ -12,8 +12,8 @@ import {
   rangesIn,
   readsIn,
   type ShownKey,
-} from '../../../../kit/worlds/sql/events.ts';
-import { orderRows } from '../../../../kit/worlds/sql/shop.ts';
+} from '../../../../systems/sql/events.ts';
+import { orderRows } from '../../../../systems/sql/shop.ts';
 import type { RacePlayer } from './scenario.ts';
 import { overlaps } from './state.ts';
 import { INDEX, SHOP } from './world.ts';

@@ -3,7 +3,7 @@
 import type { Verdict } from '../../../../kit/exercise/check.ts';
 import type { HistoryResult } from '../../../../kit/exercise/history.ts';
 import { correct, incorrect } from '../../../../kit/exercise/verdicts.ts';
-import { keysRead } from '../../../../kit/worlds/sql/events.ts';
+import { keysRead } from '../../../../systems/sql/events.ts';
 import { type RaceAction, race } from './scenario.ts';
 import { overlaps, type RaceState, writtenOrders } from './state.ts';
 import type { RaceEvent } from './world.ts';

@@ -6,8 +6,8 @@ import {
   type ReadEvent,
   type ShownKey,
   type ShownWrite,
-} from '../../../../kit/worlds/sql/events.ts';
-import { ordersText } from '../../../../kit/worlds/sql/shop.ts';
+} from '../../../../systems/sql/events.ts';
+import { ordersText } from '../../../../systems/sql/shop.ts';
 import type { Race, RaceEvent, Who } from './world.ts';
 
 export interface Side {

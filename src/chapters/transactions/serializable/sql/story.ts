@@ -1,12 +1,12 @@
 // The steps of the conflict figures, and the descriptions of their events.
 
 import type { Descriptions } from '../../../../kit/events/description.ts';
-import type { Caption } from '../../../../kit/play/caption.ts';
-import { code, sentence } from '../../../../kit/play/sentence.ts';
 import type { Passage, StepDrafts } from '../../../../kit/play/steps.ts';
-import { plural } from '../../../../kit/ui/format.ts';
-import { SQL_EVENTS } from '../../../../kit/worlds/sql/descriptions.ts';
-import type { ReadEvent } from '../../../../kit/worlds/sql/events.ts';
+import type { Caption } from '../../../../kit/text/caption.ts';
+import { plural } from '../../../../kit/text/format.ts';
+import { code, sentence } from '../../../../kit/text/sentence.ts';
+import { SQL_EVENTS } from '../../../../systems/sql/descriptions.ts';
+import type { ReadEvent } from '../../../../systems/sql/events.ts';
 import { overlaps, type RaceState, writtenOrders } from './state.ts';
 import type { RaceEvent } from './world.ts';
 

@@ -9,13 +9,10 @@ import {
   type ReadEvent,
   type ShownKey,
   type SqlEvent,
-} from '../../../../kit/worlds/sql/events.ts';
-import {
-  openDatabase,
-  RecordedConnection,
-} from '../../../../kit/worlds/sql/recorded-connection.ts';
-import { shopStatements } from '../../../../kit/worlds/sql/shop.ts';
-import { storedKeys } from '../../../../kit/worlds/sql/stored.ts';
+} from '../../../../systems/sql/events.ts';
+import { openDatabase, RecordedConnection } from '../../../../systems/sql/recorded-connection.ts';
+import { shopStatements } from '../../../../systems/sql/shop.ts';
+import { storedKeys } from '../../../../systems/sql/stored.ts';
 
 export const SHOP = { customers: 4, orders: 12 };
 export const INDEX = 'new_index';

@@ -4,7 +4,7 @@
 // show: who sent what to whom, what was saved, whether some JSON contains a client's request, and
 // the variables that were recognized.
 
-import type { Program } from '../../../../kit/runner/harness.ts';
+import type { Program } from '../../../../tools/runner/harness.ts';
 import type { Cluster } from '../../sim/cluster.ts';
 import type { ClusterEvent, Message } from '../../sim/events.ts';
 import type { Run } from '../../sim/moves.ts';

@@ -16,7 +16,7 @@
 // The engine's `minimize` does not fit, because removing one step here also removes the steps that
 // depended on it, and the search must continue from that shorter list.
 
-import type { Program } from '../../../../kit/runner/harness.ts';
+import type { Program } from '../../../../tools/runner/harness.ts';
 import type { ClusterOptions, Run } from '../../sim/moves.ts';
 import type { Property } from '../replay.ts';
 import {

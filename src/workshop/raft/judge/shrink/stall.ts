@@ -3,7 +3,7 @@
 // Any program stalls under the wrong faults, so failing again is not enough. A candidate must miss
 // the same goal, with a majority up if the original had one, and for the same kind of cause.
 
-import type { Program } from '../../../../kit/runner/harness.ts';
+import type { Program } from '../../../../tools/runner/harness.ts';
 import { causeOfStall } from '../explain/stall.ts';
 import { Story } from '../explain/story.ts';
 import type { Violation } from '../replay.ts';

@@ -7,7 +7,7 @@
 // 3. A step that has become impossible is skipped. No step drops a message: a message is lost if no
 //    step delivers it.
 
-import type { Program } from '../../../../kit/runner/harness.ts';
+import type { Program } from '../../../../tools/runner/harness.ts';
 import { Cluster } from '../../sim/cluster.ts';
 import type { ClusterEvent, Message } from '../../sim/events.ts';
 import type { ClusterOptions, Move, Run } from '../../sim/moves.ts';

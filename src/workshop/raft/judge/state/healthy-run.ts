@@ -1,7 +1,7 @@
 // Records a short run without faults, which shows how a program normally uses its variables and
 // helper functions. A shrunk run is often too short for that.
 
-import type { Program } from '../../../../kit/runner/harness.ts';
+import type { Program } from '../../../../tools/runner/harness.ts';
 import { FIRST_CLIENT } from '../../sim/events.ts';
 import type { ClusterOptions, Move } from '../../sim/moves.ts';
 import { Scheduler } from '../../sim/scheduler.ts';

@@ -1,7 +1,7 @@
 // Repeats a run, and takes a capture of a server's variables after each of its moves. The judge
 // has its verdict by then, so nothing here can change it.
 
-import type { Program, StepKind } from '../../../../kit/runner/harness.ts';
+import type { Program, StepKind } from '../../../../tools/runner/harness.ts';
 import { Cluster } from '../../sim/cluster.ts';
 import { type ClusterEvent, isClient } from '../../sim/events.ts';
 import type { ClusterOptions, Move } from '../../sim/moves.ts';

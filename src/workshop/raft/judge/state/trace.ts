@@ -1,7 +1,7 @@
 // Repeats a run to look up the reader's lines. Capturing a stack is slow, so this is done only
 // for the moves that a replay shows or an explanation marks.
 
-import type { Program } from '../../../../kit/runner/harness.ts';
+import type { Program } from '../../../../tools/runner/harness.ts';
 import type { Run } from '../../sim/moves.ts';
 import { type Detail, Recorder, type Recording } from './recorder.ts';
 

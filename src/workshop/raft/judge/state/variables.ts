@@ -2,7 +2,7 @@
 // the object that `start` returned, the variables of the module and of the closures that `start`
 // created, the saved state, and the fields of the objects among all those.
 
-import type { Scope } from '../../../../kit/runner/harness.ts';
+import type { Scope } from '../../../../tools/runner/harness.ts';
 import type { ServerHost } from '../../sim/server-host.ts';
 import { isFields } from '../explain/text.ts';
 

@@ -1,6 +1,6 @@
 // Chooses the look and the label of a message on the live map.
 
-import type { Cargo } from '../../../../kit/draw/cluster/cargo.ts';
+import type { Cargo } from '../../../../systems/database/draw/cargo.ts';
 import { callText, clipped, messageText, resultText } from '../../judge/explain/text.ts';
 import type { Message } from '../../sim/events.ts';
 

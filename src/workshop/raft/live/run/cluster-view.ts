@@ -1,6 +1,6 @@
 // Everything that the page draws at one instant. It is plain data, which the worker posts.
 
-import type { Cargo, Transit } from '../../../../kit/draw/cluster/cargo.ts';
+import type { Cargo, Transit } from '../../../../systems/database/draw/cargo.ts';
 import type { Link } from './setup.ts';
 
 export interface ClusterView {

@@ -10,8 +10,8 @@
 
 import { Random, TICKS_PER_MS } from '../../../../kit/engine.ts';
 import type { ActionMark } from '../../../../kit/play/live-player.svelte.ts';
-import type { Program } from '../../../../kit/runner/harness.ts';
-import type { Sample } from '../../../../kit/worlds/database/meter.ts';
+import type { Sample } from '../../../../systems/database/meter.ts';
+import type { Program } from '../../../../tools/runner/harness.ts';
 import type { Violation } from '../../judge/replay.ts';
 import { Safety } from '../../judge/safety.ts';
 import type { ClusterEvent } from '../../sim/events.ts';

@@ -5,8 +5,8 @@
 // until another server wins a later term.
 
 import { TICKS_PER_MS } from '../../../../kit/engine.ts';
-import { shortened } from '../../../../kit/runner/harness.ts';
-import type { Sample } from '../../../../kit/worlds/database/meter.ts';
+import type { Sample } from '../../../../systems/database/meter.ts';
+import { shortened } from '../../../../tools/runner/harness.ts';
 import { callText, nodeName, resultText } from '../../judge/explain/text.ts';
 import { type ClusterEvent, isClient, type Message } from '../../sim/events.ts';
 import type { Scheduler } from '../../sim/scheduler.ts';

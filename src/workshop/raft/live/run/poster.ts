@@ -1,8 +1,8 @@
 // The moment that the page shows before any code runs in the browser. It is computed at build time.
 
 import { TICKS_PER_MS } from '../../../../kit/engine.ts';
-import type { Program } from '../../../../kit/runner/harness.ts';
-import type { Sample } from '../../../../kit/worlds/database/meter.ts';
+import type { Sample } from '../../../../systems/database/meter.ts';
+import type { Program } from '../../../../tools/runner/harness.ts';
 import type { ClusterView } from './cluster-view.ts';
 import { LiveRun } from './live-run.ts';
 import { OPENING_MS } from './setup.ts';

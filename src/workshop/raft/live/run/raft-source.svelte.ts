@@ -103,7 +103,7 @@ export class RaftSource implements LiveSource {
     const connection = this.#connection;
     this.#enqueue(async () => {
       const written = await Promise.all([
-        import('../../../../kit/runner/program-text.ts'),
+        import('../../../../tools/runner/program-text.ts'),
         this.#codeOf(),
       ]).then(
         ([{ programText }, code]) => programText(code, 'start'),

@@ -4,7 +4,7 @@
 //     open ─> update      seek, act ─> update      explain ─> explanation
 
 import type { ActionMark } from '../../../../kit/play/live-player.svelte.ts';
-import type { Program } from '../../../../kit/runner/harness.ts';
+import type { Program } from '../../../../tools/runner/harness.ts';
 import { failureOf } from '../../judge/failure.ts';
 import type { Property, Replay } from '../../judge/replay.ts';
 import type { ClusterView } from './cluster-view.ts';

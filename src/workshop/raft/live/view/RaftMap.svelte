@@ -1,9 +1,14 @@
 <script lang="ts">
 // The reader's cluster, with a menu of faults for the selected server.
-import RaftCluster from '../../../../kit/draw/RaftCluster.svelte';
-import { ringLayout } from '../../../../kit/draw/raft-layout.ts';
-import type { Link } from '../../../../kit/draw/raft-view.ts';
-import Menu, { cablesItem, type MenuItem, powerItem } from '../../../../kit/ui/Menu.svelte';
+
+import Menu, {
+  cablesItem,
+  type MenuItem,
+  powerItem,
+} from '../../../../systems/database/draw/Menu.svelte';
+import RaftCluster from '../../../../systems/raft/draw/RaftCluster.svelte';
+import { ringLayout } from '../../../../systems/raft/draw/raft-layout.ts';
+import type { Link } from '../../../../systems/raft/draw/raft-view.ts';
 import { nodeName } from '../../judge/explain/text.ts';
 import type { ClusterView } from '../run/cluster-view.ts';
 import { type Action, CLIENTS } from '../run/setup.ts';

@@ -1,7 +1,7 @@
 // The caption of the live Raft cluster. It describes the most serious current condition, and claims
 // nothing about the reader's code that the simulator hasn't observed.
 
-import { listText } from '../../../../kit/ui/format.ts';
+import { listText } from '../../../../kit/text/format.ts';
 import { nodeName } from '../../judge/explain/text.ts';
 import type { ClusterView, ServerView } from '../run/cluster-view.ts';
 

@@ -1,12 +1,12 @@
 // Converts the observations of the reader's cluster to the view that RaftCluster.svelte draws.
 
+import { TICKS_PER_MS } from '../../../../kit/engine.ts';
 import type {
   DrawnClient,
   DrawnMessage,
   DrawnServer,
   RaftView,
-} from '../../../../kit/draw/raft-view.ts';
-import { TICKS_PER_MS } from '../../../../kit/engine.ts';
+} from '../../../../systems/raft/draw/raft-view.ts';
 import { nodeName } from '../../judge/explain/text.ts';
 import { isClient } from '../../sim/events.ts';
 import type { ClientView, ClusterView, FlightView, ServerView } from '../run/cluster-view.ts';

@@ -25,10 +25,10 @@ import {
 } from '../../../../../src/chapters/distribution/commit/two-phase/world.ts';
 import { Fold } from '../../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../../src/kit/play/caption.ts';
 import { checkRewind } from '../../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../../src/kit/play/history.ts';
 import { Narration } from '../../../../../src/kit/play/narration.ts';
+import { captionText } from '../../../../../src/kit/text/caption.ts';
 
 const [coordinator = 0] = COORDINATORS;
 

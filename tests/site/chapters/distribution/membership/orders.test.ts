@@ -11,13 +11,13 @@ import {
   serverButtons,
 } from '../../../../../src/chapters/distribution/membership/scenario.ts';
 import { Fold, Random, type ReplicaView } from '../../../../../src/kit/engine.ts';
-import { captionOf, captionText } from '../../../../../src/kit/play/caption.ts';
 import { checkRun } from '../../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../../src/kit/play/history.ts';
 import { Narration } from '../../../../../src/kit/play/narration.ts';
-import { lettersText } from '../../../../../src/kit/worlds/nodes.ts';
-import type { ClusterAction } from '../../../../../src/kit/worlds/raft/actions.ts';
-import type { ClusterWorld } from '../../../../../src/kit/worlds/raft/world.ts';
+import { captionOf, captionText } from '../../../../../src/kit/text/caption.ts';
+import { lettersText } from '../../../../../src/kit/text/nodes.ts';
+import type { ClusterAction } from '../../../../../src/systems/raft/actions.ts';
+import type { ClusterWorld } from '../../../../../src/systems/raft/world.ts';
 
 const crash = (node: number): ClusterAction => ({ do: 'crash', node, forTicks: 700_000 });
 

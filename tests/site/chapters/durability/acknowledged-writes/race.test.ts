@@ -11,12 +11,12 @@ import {
   DELAY_TICKS,
   type RaceAction,
 } from '../../../../../src/chapters/durability/acknowledged-writes/race/world.ts';
-import { DISK_X } from '../../../../../src/kit/draw/sync-lane.ts';
 import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
 import { checkRewind, checkSteps } from '../../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../../src/kit/play/history.ts';
 import { Player } from '../../../../../src/kit/play/player.svelte.ts';
-import { SYNC_TICKS, TimedStore } from '../../../../../src/kit/worlds/store/timed-store.ts';
+import { DISK_X } from '../../../../../src/systems/store/draw/sync-lane.ts';
+import { SYNC_TICKS, TimedStore } from '../../../../../src/systems/store/timed-store.ts';
 import { settle, useFrames, watch } from '../../../kit/play/played.ts';
 
 useFrames();

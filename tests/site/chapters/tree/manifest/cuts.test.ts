@@ -25,12 +25,12 @@ import type {
 } from '../../../../../src/chapters/tree/manifest/world.ts';
 import { Fold } from '../../../../../src/kit/engine.ts';
 import { tablesText } from '../../../../../src/kit/events/store.ts';
-import { captionText } from '../../../../../src/kit/play/caption.ts';
 import { checkSteps } from '../../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../../src/kit/play/history.ts';
 import { Narration } from '../../../../../src/kit/play/narration.ts';
-import { durableCopies } from '../../../../../src/kit/worlds/store/durable-copies.ts';
-import { readRows, tableNumber } from '../../../../../src/kit/worlds/store/tables.ts';
+import { captionText } from '../../../../../src/kit/text/caption.ts';
+import { durableCopies } from '../../../../../src/systems/store/durable-copies.ts';
+import { readRows, tableNumber } from '../../../../../src/systems/store/tables.ts';
 
 const FILL: ManifestAction = { do: 'fill' };
 const RESTART: ManifestAction = { do: 'restart', survive: 'nothing' };

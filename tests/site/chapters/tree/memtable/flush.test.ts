@@ -19,10 +19,10 @@ import { shelvesOf, tileId } from '../../../../../src/chapters/tree/memtable/she
 import type { MemtableAction } from '../../../../../src/chapters/tree/memtable/world.ts';
 import { FaultyFiles, Store, tableName, text, walName } from '../../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../../src/kit/exercise/history.ts';
-import { captionText } from '../../../../../src/kit/play/caption.ts';
 import { actionsAt } from '../../../../../src/kit/play/history.ts';
 import { Player } from '../../../../../src/kit/play/player.svelte.ts';
-import type { Row } from '../../../../../src/kit/worlds/store/tables.ts';
+import { captionText } from '../../../../../src/kit/text/caption.ts';
+import type { Row } from '../../../../../src/systems/store/tables.ts';
 import { useFrames, watch } from '../../../kit/play/played.ts';
 
 useFrames();
