@@ -5,7 +5,7 @@ import type { Write } from '../../kit/page/carried-write.ts';
 import type { ActionButton } from '../../kit/play/scenario.ts';
 import { letterOf } from '../../kit/text/nodes.ts';
 import Actions from '../../kit/ui/Actions.svelte';
-import type { ClusterAction } from '../../systems/raft/actions.ts';
+import type { RaftAction } from '../../systems/raft/actions.ts';
 import LogMap from '../../systems/raft/draw/logs/LogMap.svelte';
 import type { Selection } from '../../systems/raft/draw/selection.ts';
 import { buttonsFor } from '../../systems/raft/draw/selection-buttons.ts';
@@ -36,7 +36,7 @@ $effect(() => {
   isOpen = false;
 });
 
-function serverButtons({ id, machine, role }: NodeView): ActionButton<ClusterAction>[] {
+function serverButtons({ id, machine, role }: NodeView): ActionButton<RaftAction>[] {
   const [, minority] = sidesOf(now);
   const { isCutOff, peer, ...move } = linkMove(now, id);
   const link = { key: 'o', ...move };
@@ -68,7 +68,7 @@ function select(next: Selection): void {
   isOpen = true;
 }
 
-function close(action?: ClusterAction): void {
+function close(action?: RaftAction): void {
   const opener = `[data-machine="${node?.id ?? 1}"]`;
   root.querySelector<HTMLElement>(opener)?.focus({ preventScroll: true });
   if (isOpen && wasRunning) player.play();

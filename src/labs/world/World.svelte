@@ -29,7 +29,7 @@ const opened = await load(linkedId() ?? lastId, Number(lastSeed));
 
 import { onMount, setContext } from 'svelte';
 import { columnsOf } from '../../systems/raft/draw/logs/layout.ts';
-import ClusterFigure from '../../systems/raft/draw/RaftFigure.svelte';
+import RaftFigure from '../../systems/raft/draw/RaftFigure.svelte';
 import TermTape from '../../systems/raft/draw/TermTape.svelte';
 import { carriedWrite } from '../../kit/page/carried-write.ts';
 import Actions from '../../kit/ui/Actions.svelte';
@@ -105,7 +105,7 @@ setContext('lab-actions', () => player.run.history.actions); // for Card.svelte
   bind:this={root}
 >
   {#key player}
-    <ClusterFigure
+    <RaftFigure
       scenario={player.scenario}
       {player}
       question="Which faults can Raft survive?"
@@ -125,7 +125,7 @@ setContext('lab-actions', () => player.run.history.actions); // for Card.svelte
         <LogTails {nodes} />
         <TermTape {terms} {nodes} shown={4} />
       {/snippet}
-    </ClusterFigure>
+    </RaftFigure>
   {/key}
   <Panel aria-label="Presets and clusters">
     <Actions {player} buttons={presets} isSecondary />

@@ -9,10 +9,10 @@ import { isClient, letterOf } from '../../kit/text/nodes.ts';
 import { sentence } from '../../kit/text/sentence.ts';
 import { WAIT } from '../../systems/raft/moves.ts';
 import type { MessageView } from '../../systems/raft/projection/network.ts';
-import type { ClusterScenario } from '../../systems/raft/scenario.ts';
+import type { RaftScenario } from '../../systems/raft/scenario.ts';
 import { short } from '../../systems/store/lsm/words.ts';
 
-type ClusterPlayer = PlayerOf<ClusterScenario>;
+type RaftPlayer = PlayerOf<RaftScenario>;
 type Field = readonly [name: string, value: string];
 
 const TITLES: Readonly<Record<string, string>> = {
@@ -47,7 +47,7 @@ export function titleOf({ name, from, to }: MessageView): string {
 
 /** Describes a delivery and its effect, which is among the events up to `end`, or else a loss. */
 export function arrivalText(
-  player: ClusterPlayer,
+  player: RaftPlayer,
   { event, index }: Recorded<WorldEvent>,
   end: number,
 ): Caption {
@@ -61,7 +61,7 @@ export function arrivalText(
 }
 
 /** Decodes a message in flight. Events have only a summary, so a replay supplies the bytes. */
-export function fieldsOf({ scenario, run }: ClusterPlayer, message: MessageView): Field[] {
+export function fieldsOf({ scenario, run }: RaftPlayer, message: MessageView): Field[] {
   const world = scenario.create({ seed: run.history.seed, trace() {}, stamp() {} });
   for (const action of actionsAt(run, message.entry + 1, WAIT, scenario.shorten).slice(0, -1))
     world.apply(action);

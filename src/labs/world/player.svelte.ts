@@ -4,12 +4,12 @@
 import type { WorldEvent } from '../../kit/engine.ts';
 import { Player } from '../../kit/play/player.svelte.ts';
 import { ms } from '../../kit/text/time.ts';
-import type { ClusterAction } from '../../systems/raft/actions.ts';
+import type { RaftAction } from '../../systems/raft/actions.ts';
 import { Clock, type Course } from '../../systems/raft/clock.svelte.ts';
 import { idleTicksOf } from '../../systems/raft/idle.ts';
 import { stateText } from '../../systems/raft/log-story.ts';
-import type { ClusterState } from '../../systems/raft/projection/state.ts';
-import type { ClusterWorld } from '../../systems/raft/world.ts';
+import type { RaftState } from '../../systems/raft/projection/state.ts';
+import type { RaftWorld } from '../../systems/raft/world.ts';
 import { arrivalText } from './messages.ts';
 import { SLOWDOWN } from './scenario.ts';
 import { untilResponse } from './waiting-request.ts';
@@ -18,7 +18,7 @@ const ENDLESS: Course = { ticksPerMs: ms(1) / SLOWDOWN, end: Infinity };
 /** The time in which “Next message” reaches the arrival. */
 const ARRIVAL_MS = 450;
 
-export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState, WorldEvent> {
+export class RaftPlayer extends Player<RaftWorld, RaftAction, RaftState, WorldEvent> {
   readonly clock = new Clock(this, stateText);
   /** The position at which a press during Play has had its last narrated effect. */
   #pressEnd = 0;
@@ -54,7 +54,7 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
   }
 
   /** While the clock runs, the action takes effect at once, and the clock keeps running. */
-  override act(action: ClusterAction): void {
+  override act(action: RaftAction): void {
     const { isRunning } = this.clock;
     this.clock.discardUnseen(action);
     super.act(isRunning ? action : untilResponse(this, action));
@@ -65,8 +65,8 @@ export class RaftPlayer extends Player<ClusterWorld, ClusterAction, ClusterState
   }
 
   /** Returns to the start of an action, and repeats that action after another one. */
-  repeatAfter(index: number, inserted: ClusterAction): void {
-    const { events: _, ...repeated } = this.run.history.actions[index] as ClusterAction;
+  repeatAfter(index: number, inserted: RaftAction): void {
+    const { events: _, ...repeated } = this.run.history.actions[index] as RaftAction;
     this.seek(this.run.spans[index]?.first ?? 0);
     this.act(inserted);
     this.act(repeated);

@@ -5,7 +5,7 @@
 import { FIRST_CLIENT, majority } from '../../kit/engine.ts';
 import { ms } from '../../kit/text/time.ts';
 import { settle } from '../../systems/raft/presets.ts';
-import type { ClusterWorld } from '../../systems/raft/world.ts';
+import type { RaftWorld } from '../../systems/raft/world.ts';
 
 const WAIT_TICKS = ms(1500);
 
@@ -28,10 +28,10 @@ export const PRESETS = {
     world.call(FIRST_CLIENT, 'put', 'x', 'new', leader);
     world.run(WAIT_TICKS, () => world.commitIndexOf(leader) === index && world.isSettled);
   },
-} satisfies Record<string, (world: ClusterWorld) => void>;
+} satisfies Record<string, (world: RaftWorld) => void>;
 
 /** Returns the leader. */
-function repair(world: ClusterWorld): number | undefined {
+function repair(world: RaftWorld): number | undefined {
   world.setBasic(true);
   settle(world);
   world.run(WAIT_TICKS, () => world.isSettled);
@@ -39,7 +39,7 @@ function repair(world: ClusterWorld): number | undefined {
 }
 
 /** Leaves the leader with a minority and optionally a write, and returns its successor. */
-function replaceLeader(world: ClusterWorld, value?: string): number | undefined {
+function replaceLeader(world: RaftWorld, value?: string): number | undefined {
   const leader = repair(world);
   const { servers } = world;
   const others = servers.filter((id) => id !== leader).slice(-majority(servers.length));

@@ -4,9 +4,9 @@ import { buttonOf } from '../../systems/raft/actions.ts';
 import { narrateLogMap } from '../../systems/raft/log-story.ts';
 import { ELECT_A } from '../../systems/raft/moves.ts';
 import {
-  type ClusterOptions,
-  type ClusterScenario,
-  clusterScenario,
+  type RaftScenario,
+  type RaftScenarioOptions,
+  raftScenario,
 } from '../../systems/raft/scenario.ts';
 import { PRESETS } from './presets.ts';
 
@@ -21,12 +21,12 @@ export const TEXT_LENGTH_MAX = 32;
 export const SLOWDOWN = 50;
 
 /** Returns a scenario whose run can grow without a replay. */
-export function labScenario(options: ClusterOptions): ClusterScenario {
-  return clusterScenario({ narrate: narrateLogMap, hasClock: true, ...options });
+export function labScenario(options: RaftScenarioOptions): RaftScenario {
+  return raftScenario({ narrate: narrateLogMap, hasClock: true, ...options });
 }
 
 /** Returns a scenario with one client that matches `ferrisdb.cluster({ nodes })`. */
-export function clusterOfSize(servers: number): ClusterScenario {
+export function clusterOfSize(servers: number): RaftScenario {
   const unavailable =
     servers < FAILOVER_SERVERS_MIN ? 'This cluster is too small to replace its leader.' : undefined;
   return {
@@ -48,4 +48,4 @@ export function clusterOfSize(servers: number): ClusterScenario {
 }
 
 /** The build finds the scenarios of the Code panel here. */
-export const clusters: readonly ClusterScenario[] = SIZES.map(clusterOfSize);
+export const clusters: readonly RaftScenario[] = SIZES.map(clusterOfSize);

@@ -3,7 +3,7 @@
 
 import type { Write } from '../../kit/page/carried-write.ts';
 import { letterOf } from '../../kit/text/nodes.ts';
-import type { ClusterAction } from '../../systems/raft/actions.ts';
+import type { RaftAction } from '../../systems/raft/actions.ts';
 import { laggardOf } from '../../systems/raft/log-story.ts';
 import {
   crash,
@@ -18,7 +18,7 @@ import {
 } from '../../systems/raft/moves.ts';
 import { lastIndex } from '../../systems/raft/projection/log.ts';
 import type { NodeView } from '../../systems/raft/projection/node.ts';
-import { type ClusterState, leadersOf } from '../../systems/raft/projection/state.ts';
+import { leadersOf, type RaftState } from '../../systems/raft/projection/state.ts';
 import { sidesOf } from '../../systems/raft/sides.ts';
 import { reachOf } from '../../systems/raft/situation.ts';
 import { short } from '../../systems/store/lsm/words.ts';
@@ -26,26 +26,26 @@ import { FAILOVER_SERVERS_MIN } from './scenario.ts';
 
 export interface Suggestion {
   readonly label: string;
-  readonly action: ClusterAction;
+  readonly action: RaftAction;
   /** Set if the action goes before the last one, which is then repeated. */
   readonly isRetry?: boolean;
 }
 
 /** The switch and the presets select basic Raft. */
-export function isBasicAfter(actions: readonly ClusterAction[]): boolean {
+export function isBasicAfter(actions: readonly RaftAction[]): boolean {
   const last = actions.findLast((action) => action.do === 'basic' || action.do === 'stage');
   return last?.do === 'basic' ? last.isOn : last !== undefined;
 }
 
 /** Returns the next press, or undefined once the reader has seen every part of the lesson. */
 export function suggest(
-  state: ClusterState,
-  actions: readonly ClusterAction[],
+  state: RaftState,
+  actions: readonly RaftAction[],
   typed: Write,
 ): Suggestion | undefined {
   const { nodes, operations } = state;
   const own = actions.slice(ELECT_A.length + (actions[0]?.do === 'basic' ? 1 : 0));
-  const has = (verb: ClusterAction['do']): boolean => own.some((action) => action.do === verb);
+  const has = (verb: RaftAction['do']): boolean => own.some((action) => action.do === verb);
   const leader = workingLeader(state);
   if (wasRejectedByPreVote(state, own.at(-1)))
     return { label: 'Retry in basic Raft', action: { do: 'basic', isOn: true }, isRetry: true };
@@ -90,7 +90,7 @@ export function suggest(
   return has('timeout') ? undefined : { label: 'Crash a follower', action: crash(follower.id) };
 }
 
-function wasRejectedByPreVote({ nodes }: ClusterState, last: ClusterAction | undefined): boolean {
+function wasRejectedByPreVote({ nodes }: RaftState, last: RaftAction | undefined): boolean {
   return (
     last?.do === 'timeout' &&
     nodes.some(
@@ -103,7 +103,7 @@ function wasRejectedByPreVote({ nodes }: ClusterState, last: ClusterAction | und
 }
 
 /** Puts a value that no earlier write had, so that its entry can be told from the others. */
-function overwrite(state: ClusterState, via: NodeView, typed: Write, label: string): Suggestion {
+function overwrite(state: RaftState, via: NodeView, typed: Write, label: string): Suggestion {
   const isUsed = state.operations.some(({ value }) => value === typed.value);
   const value = isUsed ? `v${state.operations.length + 1}` : typed.value;
   return { label, action: requestIn(state, via.id, typed.key, value) };

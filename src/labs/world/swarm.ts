@@ -12,20 +12,20 @@ import {
   type SwarmScenario,
   swarmWorld,
 } from '../../kit/engine.ts';
-import type { ClusterScenario } from '../../systems/raft/scenario.ts';
-import type { ClusterWorld } from '../../systems/raft/world.ts';
+import type { RaftScenario } from '../../systems/raft/scenario.ts';
+import type { RaftWorld } from '../../systems/raft/world.ts';
 import { labScenario } from './scenario.ts';
 import { SWARM_TITLES, swarmId } from './swarm-names.ts';
 
 /** The build finds the scenarios of the Code panel here. */
-export const swarms: readonly ClusterScenario[] = [...SWARM_SCENARIOS.values()].map(figureOf);
+export const swarms: readonly RaftScenario[] = [...SWARM_SCENARIOS.values()].map(figureOf);
 
 /** Returns the scenario for a swarm figure ID, or undefined if there is none. */
-export function swarmOf(id: string): ClusterScenario | undefined {
+export function swarmOf(id: string): RaftScenario | undefined {
   return swarms.find((scenario) => scenario.id === id);
 }
 
-function figureOf(scenario: SwarmScenario): ClusterScenario {
+function figureOf(scenario: SwarmScenario): RaftScenario {
   const { name, purpose, servers, spares, clients } = scenario;
   return labScenario({
     id: swarmId(name),
@@ -43,7 +43,7 @@ function figureOf(scenario: SwarmScenario): ClusterScenario {
 }
 
 /** Performs each planned action at its time, until the network heals. */
-function follow(world: ClusterWorld, scenario: SwarmScenario): void {
+function follow(world: RaftWorld, scenario: SwarmScenario): void {
   const { simulator } = world;
   const { actions, healTicks } = planSwarm(simulator.seed, scenario);
   for (const { atTicks, action } of actions) {

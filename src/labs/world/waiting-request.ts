@@ -3,17 +3,17 @@
 import { actionsAt, run } from '../../kit/play/history.ts';
 import type { PlayerOf } from '../../kit/play/player.svelte.ts';
 import { ms } from '../../kit/text/time.ts';
-import type { ClusterAction } from '../../systems/raft/actions.ts';
+import type { RaftAction } from '../../systems/raft/actions.ts';
 import { leadersOf } from '../../systems/raft/projection/state.ts';
-import type { ClusterScenario } from '../../systems/raft/scenario.ts';
+import type { RaftScenario } from '../../systems/raft/scenario.ts';
 import { reachOf } from '../../systems/raft/situation.ts';
 
-const REPAIRS: readonly ClusterAction['do'][] = ['restart', 'resume', 'heal', 'partition'];
+const REPAIRS: readonly RaftAction['do'][] = ['restart', 'resume', 'heal', 'partition'];
 /** Enough for a heartbeat, and for the round trips in which a follower catches up. */
 const RESPONSE_TICKS_MAX = ms(300);
 
 /** Returns the action, lengthened to the response if a trial run shows that one follows. */
-export function untilResponse(player: PlayerOf<ClusterScenario>, action: ClusterAction) {
+export function untilResponse(player: PlayerOf<RaftScenario>, action: RaftAction) {
   const { scenario, state } = player;
   const [leader] = leadersOf(state);
   const isWaiting = state.operations.at(-1)?.outcome === 'open' && REPAIRS.includes(action.do);

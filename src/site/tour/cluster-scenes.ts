@@ -7,15 +7,15 @@ import { Player } from '../../kit/play/player.svelte.ts';
 import type { StepDrafts } from '../../kit/play/steps.ts';
 import type { CaptionSource } from '../../kit/text/caption.ts';
 import { sentence } from '../../kit/text/sentence.ts';
-import type { ClusterAction } from '../../systems/raft/actions.ts';
+import type { RaftAction } from '../../systems/raft/actions.ts';
 import LogMap from '../../systems/raft/draw/logs/LogMap.svelte';
 import { motionUntil } from '../../systems/raft/ending.ts';
 import { entryParts } from '../../systems/raft/entries.ts';
 import { CHOSEN_CANDIDATES, request, SETTLING, WITHOUT_D_AND_E } from '../../systems/raft/moves.ts';
-import type { ClusterPassage } from '../../systems/raft/narrate.ts';
-import { clusterScenario } from '../../systems/raft/scenario.ts';
+import type { RaftPassage } from '../../systems/raft/narrate.ts';
+import { raftScenario } from '../../systems/raft/scenario.ts';
 import { partsOf } from '../../systems/raft/situation.ts';
-import type { ClusterWorld } from '../../systems/raft/world.ts';
+import type { RaftWorld } from '../../systems/raft/world.ts';
 import { type Press, type Scene, writeText } from './scene.ts';
 
 const [A, B, C, D, E] = [1, 2, 3, 4, 5] as const;
@@ -25,22 +25,22 @@ const INDEX = 2;
 const FLIGHT_MS = 1800;
 
 interface Move extends Omit<Press, 'actionsOf'> {
-  readonly action: ClusterAction;
-  steps(passage: ClusterPassage): StepDrafts;
+  readonly action: RaftAction;
+  steps(passage: RaftPassage): StepDrafts;
 }
 
-function failOver(world: ClusterWorld): void {
+function failOver(world: RaftWorld): void {
   world.act({ do: 'crash', node: A });
   world.act({ do: 'heal' });
   world.timeOut(E);
 }
 
 function clusterScene(
-  script: readonly ClusterAction[],
+  script: readonly RaftAction[],
   prompt: CaptionSource,
   moves: readonly Move[],
 ): Scene {
-  const scenario = clusterScenario({
+  const scenario = raftScenario({
     id: 'tour',
     raft: CHOSEN_CANDIDATES,
     stages: { 'Crash the leader': failOver },
@@ -59,7 +59,7 @@ function clusterScene(
 export function replicateWrite(write: Write): Scene {
   const prompt =
     'To survive the loss of a server, five servers each keep a log. One of them, the leader, copies its entries to the others. Here, a network fault has cut off D and E.';
-  const steps = (passage: ClusterPassage): StepDrafts => [
+  const steps = (passage: RaftPassage): StepDrafts => [
     {
       name: 'Send',
       caption: sentence`The client sends ${writeText(write)} to the leader, A, which appends it to its log, after the empty entry (no-op) that every new leader writes.`,

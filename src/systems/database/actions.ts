@@ -27,21 +27,21 @@ import {
   oneOf,
 } from '../../kit/play/action-schema.ts';
 import { letterOf } from '../../kit/text/nodes.ts';
-import { type ClusterAction, clusterLabel, parseClusterAction } from '../raft/actions.ts';
+import { parseRaftAction, type RaftAction, raftLabel } from '../raft/actions.ts';
 
 /** These figures do not load the SQL layer. */
 type RunCall = Exclude<ProgramCall, { run: 'sql' }>;
 type Command = RunCall | AdminCall | ExternalCall;
 
 export type DatabaseAction = (
-  | Exclude<ClusterAction, { do: 'put' | 'get' | 'tell' | 'command' }>
+  | Exclude<RaftAction, { do: 'put' | 'get' | 'tell' | 'command' }>
   | { readonly do: 'command'; readonly node: number; readonly command: Command }
   /** Cuts or restores the link between two nodes. */
   | { readonly do: 'link'; readonly between: readonly [number, number]; readonly isCut: boolean }
   /** Sets the workload's transactions per second. 0 stops it. */
   | { readonly do: 'load'; readonly perSecond: number }
 ) &
-  Pick<ClusterAction, 'forTicks' | 'events'>;
+  Pick<RaftAction, 'forTicks' | 'events'>;
 
 /** Higher rates cannot be drawn legibly. */
 const PER_SECOND_MAX = 1_000;
@@ -115,7 +115,7 @@ export function parseDatabaseAction(given: unknown): DatabaseAction | undefined 
   if (typeof given !== 'object' || given === null) return undefined;
   const own = parseOwn(given as Fields);
   // For a database-specific action, a placeholder verb lets the cluster parser read the timing.
-  const action = parseClusterAction(own ? { ...given, do: 'heal' } : given);
+  const action = parseRaftAction(own ? { ...given, do: 'heal' } : given);
   if (action === undefined) return undefined;
   if (own) return { ...own, ...action, do: own.do } as DatabaseAction;
   if (action.do === 'put' || action.do === 'get' || action.do === 'tell') return undefined;
@@ -160,7 +160,7 @@ export function databaseLabel(action: DatabaseAction): string {
     return action.perSecond === 0 ? 'No load' : `${action.perSecond} transactions per second`;
   if (action.do === 'link')
     return `${action.isCut ? 'Cut' : 'Restore'} ${action.between.map(letterOf).join(' – ')}`;
-  if (action.do !== 'command') return clusterLabel(action);
+  if (action.do !== 'command') return raftLabel(action);
   const { command } = action;
   if ('ask' in command)
     return command.ask === 'inspect' ? 'Read /system' : `Request: ${command.ask}`;

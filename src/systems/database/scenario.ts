@@ -17,7 +17,7 @@
 import { DATABASE_BEHAVIOR_VERSION, databaseNodes } from '../../kit/engine.ts';
 import { defineScenario, type Scenario } from '../../kit/play/scenario.ts';
 import { ms } from '../../kit/text/time.ts';
-import { shortenCluster, VIOLATED } from '../raft/actions.ts';
+import { shortenRaft, VIOLATED } from '../raft/actions.ts';
 import { type DatabaseAction, databaseLabel, parseDatabaseAction } from './actions.ts';
 import { LOOK_EVENTS } from './look-events.ts';
 import { type DatabaseState, databaseProjection } from './state.ts';
@@ -61,7 +61,7 @@ export function databaseScenario(options: DatabaseScenarioOptions): DatabaseScen
     setupCount: options.setupCount,
     create: (context) => new DatabaseWorld(context, options),
     actions: { parse: parseDatabaseAction, label: options.label ?? databaseLabel },
-    shorten: shortenCluster,
+    shorten: shortenRaft,
     atOnce: ({ do: verb }) => verb !== 'run' && verb !== 'stage',
     ended: ({ cluster }) => cluster.violation && VIOLATED,
     isInVirtualTime: true,

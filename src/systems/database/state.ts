@@ -19,7 +19,7 @@ import {
 } from '../../kit/engine.ts';
 import { letterOf } from '../../kit/text/nodes.ts';
 import type { NodeView } from '../raft/projection/node.ts';
-import { type ClusterState, clusterProjection, nodeOf } from '../raft/projection/state.ts';
+import { nodeOf, type RaftState, raftProjection } from '../raft/projection/state.ts';
 import type { DatabaseWorldEvent, LookEvent, RangeView } from './world.ts';
 
 /** One version: a log entry and its outcome. */
@@ -74,7 +74,7 @@ interface Progress {
 }
 
 export interface DatabaseState {
-  readonly cluster: ClusterState;
+  readonly cluster: RaftState;
   readonly coordinators: readonly Progress[];
   readonly storage: readonly Progress[];
   /** Oldest first. */
@@ -100,7 +100,7 @@ const ACCOUNT = 'account/';
 
 /** Returns the initial state and the function that folds events into it. */
 export function databaseProjection({ coordinators, storage, clients }: DatabaseNodes) {
-  const cluster = clusterProjection({ servers: [...coordinators, ...storage], clients });
+  const cluster = raftProjection({ servers: [...coordinators, ...storage], clients });
   const initial: DatabaseState = {
     cluster: cluster.initial,
     coordinators: coordinators.map((node) => ({ node, applied: 0 })),
@@ -134,7 +134,7 @@ export function moneyIn({ accounts }: DatabaseState): number | undefined {
   return balances.length === 0 ? undefined : balances.reduce((sum, balance) => sum + balance, 0);
 }
 
-function machineOf(cluster: ClusterState, node: number): NodeView {
+function machineOf(cluster: RaftState, node: number): NodeView {
   return nodeOf(cluster, node) as NodeView;
 }
 

@@ -41,7 +41,7 @@ export type ClientCall =
 export const PRESET_STATES = ['split vote', 'stale leader', 'divergent logs'] as const;
 export type PresetState = (typeof PRESET_STATES)[number];
 
-export type ClusterAction = (Exclude<WorldAction, { do: 'run' }> | FigureAction) & Timed;
+export type RaftAction = (Exclude<WorldAction, { do: 'run' }> | FigureAction) & Timed;
 
 /** The actions that a figure adds to those of the simulator. */
 type FigureAction =
@@ -94,11 +94,11 @@ const parseFigureAction = actionParser<FigureAction>({
 });
 
 /** Validates untrusted input as an action. */
-export function parseClusterAction(given: unknown): ClusterAction | undefined {
+export function parseRaftAction(given: unknown): RaftAction | undefined {
   // The simulator has a `run` action too, with other limits.
   const isRun = (given as AnyAction | undefined)?.do === 'run';
   const action = parseFigureAction(given) ?? (isRun ? undefined : parseWorldAction(given));
-  return withTiming(action as ClusterAction | undefined, given);
+  return withTiming(action as RaftAction | undefined, given);
 }
 
 /** Adds the `Timed` fields of untrusted input to its action. Returns undefined if one is invalid. */
@@ -116,7 +116,7 @@ export function withTiming<A>(action: A | undefined, given: unknown): (A & Timed
 }
 
 /** Returns the action, cut short after the given number of events. */
-export function shortenCluster<A extends Timed>(action: A, events: number): A {
+export function shortenRaft<A extends Timed>(action: A, events: number): A {
   return { ...action, events };
 }
 
@@ -124,27 +124,27 @@ export function shortenCluster<A extends Timed>(action: A, events: number): A {
  * Reports whether an action interrupts one that is still playing, as crashes, partitions and client
  * calls do. Running time and multistep actions wait for it to finish.
  */
-export function isAtOnce({ do: verb }: ClusterAction): boolean {
+export function isAtOnce({ do: verb }: RaftAction): boolean {
   return verb !== 'run' && verb !== 'tell' && verb !== 'stage';
 }
 
 const HARMLESS = ['run', 'put', 'get', 'heal', 'restart', 'resume', 'mend', 'stage'];
 
 /** Returns an action's button, which is marked if the action injects a fault. */
-export function buttonOf(action: ClusterAction): ActionButton<ClusterAction> {
+export function buttonOf(action: RaftAction): ActionButton<RaftAction> {
   return HARMLESS.includes(action.do) ? { action } : { action, kind: 'fault' };
 }
 
 /** The message shown when an invariant violation has stopped the simulation. */
 export const VIOLATED = 'The simulator has stopped because an invariant was violated.';
 
-export const CLUSTER_ACTIONS: ActionSet<ClusterAction> = {
-  parse: parseClusterAction,
-  label: clusterLabel,
+export const RAFT_ACTIONS: ActionSet<RaftAction> = {
+  parse: parseRaftAction,
+  label: raftLabel,
 };
 
 /** Returns a short label for an action's button and branch. */
-export function clusterLabel(action: ClusterAction): string {
+export function raftLabel(action: RaftAction): string {
   switch (action.do) {
     case 'run':
       if (action.until) return 'Wait';

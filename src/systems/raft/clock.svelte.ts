@@ -9,10 +9,10 @@ import type { Driver } from '../../kit/play/run-player.svelte.ts';
 import type { Step } from '../../kit/play/steps.ts';
 import type { Caption } from '../../kit/text/caption.ts';
 import { ms } from '../../kit/text/time.ts';
-import type { ClusterAction } from './actions.ts';
+import type { RaftAction } from './actions.ts';
 import { idleTicksOf } from './idle.ts';
-import type { ClusterState } from './projection/state.ts';
-import type { ClusterScenario } from './scenario.ts';
+import type { RaftState } from './projection/state.ts';
+import type { RaftScenario } from './scenario.ts';
 
 /** The run grows in small pieces, so that no frame is late. */
 const PIECE_TICKS = ms(10);
@@ -23,7 +23,7 @@ const SILENCE_TICKS_MAX = ms(2000);
 
 /** The clock runs at a rate until it reaches a cursor position, which may be infinite. */
 export interface Course {
-  readonly ticksPerMs: number | ((state: ClusterState) => number);
+  readonly ticksPerMs: number | ((state: RaftState) => number);
   readonly end: number;
   /** The caption at that position. */
   readonly caption?: Caption;
@@ -32,8 +32,8 @@ export interface Course {
 }
 
 export class Clock implements Driver {
-  readonly #player: PlayerOf<ClusterScenario>;
-  readonly #describe: (state: ClusterState) => Caption;
+  readonly #player: PlayerOf<RaftScenario>;
+  readonly #describe: (state: RaftState) => Caption;
   #course: Course | undefined = $state.raw();
   #ticks = 0;
   /** The time for which the caption must stay, and the position up to which steps have had one. */
@@ -43,7 +43,7 @@ export class Clock implements Driver {
   #unseen: { readonly lineage: Lineage; readonly from: number } | undefined;
 
   /** @param describe returns a caption for any state */
-  constructor(player: PlayerOf<ClusterScenario>, describe: (state: ClusterState) => Caption) {
+  constructor(player: PlayerOf<RaftScenario>, describe: (state: RaftState) => Caption) {
     this.#player = player;
     this.#describe = describe;
   }
@@ -91,7 +91,7 @@ export class Clock implements Driver {
     if (step) this.#unreadMs = readingMs(caption);
   }
   /** Prepares a press, which would otherwise keep the events that were computed ahead as a branch. */
-  discardUnseen(action: ClusterAction): void {
+  discardUnseen(action: RaftAction): void {
     const { run, cursor, length, ended, scenario } = this.#player;
     if (this.#unseenFrom <= cursor && cursor < length && !ended)
       this.#player.amend(actionsAt(run, cursor, action, scenario.shorten).slice(0, -1));

@@ -4,14 +4,14 @@
 import type { Recorded, WorldEvent } from '../../kit/engine.ts';
 import { endOfDraft, type Passage, type StepDraft, type StepDrafts } from '../../kit/play/steps.ts';
 import { slowMotionMs } from '../../kit/text/time.ts';
-import type { ClusterAction } from './actions.ts';
+import type { RaftAction } from './actions.ts';
 import { CLIENT_WAITS, MOTION_MS_MIN, withPhrases } from './phrases.ts';
-import type { ClusterState } from './projection/state.ts';
+import type { RaftState } from './projection/state.ts';
 
 type Entry = Recorded<WorldEvent>;
 type Span = { readonly entries: readonly Recorded<unknown>[]; readonly first: number };
-type Clusters = ClusterState | { readonly sides: readonly [ClusterState, ClusterState] };
-type AnyPassage<E extends WorldEvent = WorldEvent> = Passage<ClusterAction, Clusters, E>;
+type Clusters = RaftState | { readonly sides: readonly [RaftState, RaftState] };
+type AnyPassage<E extends WorldEvent = WorldEvent> = Passage<RaftAction, Clusters, E>;
 
 const ENDING_MS = 2000; // as long as its phrase is shown
 const EXCHANGE = 'The servers exchange messages';

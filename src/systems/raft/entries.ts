@@ -3,7 +3,7 @@
 import type { Row } from '../store/tables.ts';
 import type { Request } from './projection/clients.ts';
 import type { LogEntry } from './projection/log.ts';
-import type { ClusterState } from './projection/state.ts';
+import type { RaftState } from './projection/state.ts';
 
 /** The contents of an entry: a write, or else a word such as `no-op`. */
 export type Contents = Row | string;
@@ -17,7 +17,7 @@ export function contentsOfRequest({ call, key, value }: Request): Contents {
   return call === 'put' || call === 'delete' ? { key, value, sequence: 0 } : call;
 }
 
-export function contentsOf({ commands }: ClusterState, { index, term, kind }: LogEntry): Contents {
+export function contentsOf({ commands }: RaftState, { index, term, kind }: LogEntry): Contents {
   if (kind !== 'command') return kind === 'noop' ? 'no-op' : 'config';
   const { operation } = commands.findLast((one) => one.index === index && one.term === term) ?? {};
   return operation ? contentsOfRequest(operation) : 'entry';

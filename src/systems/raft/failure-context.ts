@@ -4,8 +4,8 @@
 import type { Recorded, WorldEvent } from '../../kit/engine.ts';
 import type { Failure, Finding } from '../../kit/play/trial.ts';
 import { letterOf, lettersText } from '../../kit/text/nodes.ts';
-import { type ClusterState, nodeOf } from './projection/state.ts';
-import type { ClusterScenario } from './scenario.ts';
+import { nodeOf, type RaftState } from './projection/state.ts';
+import type { RaftScenario } from './scenario.ts';
 import { candidatesOf, partsOf } from './situation.ts';
 
 type Entry = Recorded<WorldEvent>;
@@ -16,7 +16,7 @@ const BEFORE_MAX = 7;
 const BETWEEN_MAX = 3;
 
 export function contextOf(
-  { initial, project }: ClusterScenario,
+  { initial, project }: RaftScenario,
   entries: readonly Entry[],
   { broken, harm = broken }: Failure,
 ): Finding[] {
@@ -40,7 +40,7 @@ export function contextOf(
 /** Of the events that share a topic, only the first is narrated. */
 function sentenceOf(
   { node, event }: Entry,
-  state: ClusterState,
+  state: RaftState,
 ): [sentence?: string | false, topic?: string] {
   const name = letterOf(node);
   const { operations } = state;
@@ -77,19 +77,19 @@ function sentenceOf(
   }
 }
 
-function logText(state: ClusterState, node: number): string {
+function logText(state: RaftState, node: number): string {
   const last = nodeOf(state, node)?.log.entries.findLast(({ persisted }) => persisted);
   return last ? ` Its log ends with entry ${last.index} of term ${last.term}.` : '';
 }
 
-function partitionText({ nodes, network }: ClusterState, leader: number): string {
+function partitionText({ nodes, network }: RaftState, leader: number): string {
   const unreachable = nodes
     .map(({ id }) => id)
     .filter((id) => network.severed.some(([from, to]) => from === leader && to === id));
   return unreachable.length > 0 ? ` It is cut off from ${lettersText(unreachable)}.` : '';
 }
 
-function voteForOlderLog(state: ClusterState, voter: number, { candidate }: Vote): string | false {
+function voteForOlderLog(state: RaftState, voter: number, { candidate }: Vote): string | false {
   const [own, other] = [voter, candidate].map((id) => nodeOf(state, id)?.log.entries.at(-1));
   if (!own || (other && (other.term - own.term || other.index - own.index) >= 0)) return false;
   const end = other ? `ends with entry ${other.index} of term ${other.term}` : 'is empty';

@@ -20,16 +20,16 @@ import type { Run } from '../../kit/play/history.ts';
 import type { Failure, Finding, Trial } from '../../kit/play/trial.ts';
 import { capitalize } from '../../kit/text/format.ts';
 import { letterOf, lettersText } from '../../kit/text/nodes.ts';
-import type { ClusterAction } from './actions.ts';
+import type { RaftAction } from './actions.ts';
 import { contextOf } from './failure-context.ts';
 import { entryAt } from './projection/log.ts';
-import { type ClusterState, leadersOf, nodeOf } from './projection/state.ts';
-import type { ClusterScenario } from './scenario.ts';
+import { leadersOf, nodeOf, type RaftState } from './projection/state.ts';
+import type { RaftScenario } from './scenario.ts';
 import { partsOf } from './situation.ts';
 import { stallOf } from './stall.ts';
-import type { ClusterWorld } from './world.ts';
+import type { RaftWorld } from './world.ts';
 
-export type ClusterTrial = Trial<ClusterWorld, ClusterAction, ClusterState, WorldEvent>;
+export type RaftTrial = Trial<RaftWorld, RaftAction, RaftState, WorldEvent>;
 
 type Entry = Recorded<WorldEvent>;
 type Description = Omit<Finding, 'cursor'>;
@@ -41,17 +41,17 @@ const DRAWN: readonly Violation['invariant'][] = [
   'commit by a quorum',
 ];
 
-export function clusterFailure(
-  scenario: ClusterScenario,
-  run: Run<ClusterAction, WorldEvent>,
+export function raftFailure(
+  scenario: RaftScenario,
+  run: Run<RaftAction, WorldEvent>,
 ): Failure | undefined {
   const failure = safetyFailure(scenario, run) ?? stallOf(scenario, run);
   return failure && { ...failure, context: contextOf(scenario, run.entries, failure) };
 }
 
 function safetyFailure(
-  scenario: ClusterScenario,
-  run: Run<ClusterAction, WorldEvent>,
+  scenario: RaftScenario,
+  run: Run<RaftAction, WorldEvent>,
 ): Failure | undefined {
   const invariants = new RaftInvariants();
   const clients = new ClientHistory();
@@ -83,7 +83,7 @@ function safetyFailure(
 
 /** Returns the servers that have an entry on disk. */
 function holdersOf(
-  { nodes }: ClusterState,
+  { nodes }: RaftState,
   { index, term }: { index: number; term: number },
 ): number[] {
   return nodes.flatMap(({ id, log }) => {
@@ -92,7 +92,7 @@ function holdersOf(
   });
 }
 
-function commitsWriteEarly({ node, event }: Entry, state: ClusterState): boolean {
+function commitsWriteEarly({ node, event }: Entry, state: RaftState): boolean {
   const server = nodeOf(state, node);
   if (event.type !== 'raft.commit' || server?.role !== 'leader') return false;
   const isWrite = entryAt(server.log, event.index)?.kind === 'command';
@@ -103,7 +103,7 @@ function brokenRule(
   { invariant, message, entries: evidence }: Violation,
   { node, event }: Entry,
   entries: readonly Entry[],
-  state: ClusterState,
+  state: RaftState,
 ): Description {
   const name = letterOf(node);
   const about = (sentence: string) => ({ sentence, focus: partsOf([node]) });
@@ -134,7 +134,7 @@ function brokenRule(
   return about(`${capitalize(withLetters(message))}.`);
 }
 
-function twoLeaders({ node, event }: Entry, state: ClusterState): Description | undefined {
+function twoLeaders({ node, event }: Entry, state: RaftState): Description | undefined {
   if (event.type !== 'raft.role' || event.role !== 'leader') return undefined;
   const rival = leadersOf(state).find(({ id, term }) => id !== node && term === event.term);
   if (!rival) return undefined;
@@ -151,7 +151,7 @@ function twoLeaders({ node, event }: Entry, state: ClusterState): Description | 
 
 function wrongRead(
   { node, event }: Entry,
-  { operations }: ClusterState,
+  { operations }: RaftState,
   clients: ClientHistory,
 ): Description | undefined {
   if (event.type !== 'client.return') return undefined;
@@ -171,7 +171,7 @@ function wrongRead(
   };
 }
 
-function halt({ node, event }: Entry, state: ClusterState): Description | undefined {
+function halt({ node, event }: Entry, state: RaftState): Description | undefined {
   if (event.type !== 'node.fail') return undefined;
   const [leader] = leadersOf(state);
   const reason =

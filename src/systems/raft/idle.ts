@@ -2,27 +2,27 @@
 
 import type { WorldEvent } from '../../kit/engine.ts';
 import type { Run } from '../../kit/play/history.ts';
-import { type ClusterAction, shortenCluster } from './actions.ts';
+import { type RaftAction, shortenRaft } from './actions.ts';
 
 /** Returns the duration of an action that only lets a fixed time pass. */
-export function idleTicksOf(action: ClusterAction | undefined): number | undefined {
+export function idleTicksOf(action: RaftAction | undefined): number | undefined {
   return action?.do === 'run' && Object.keys(action).length === 2 ? action.ticks : undefined;
 }
 
 /** The `Scenario.remainder` of a cluster. */
-export function remainder(done: ClusterAction, longer: ClusterAction): ClusterAction | undefined {
+export function remainder(done: RaftAction, longer: RaftAction): RaftAction | undefined {
   const ticks = (idleTicksOf(longer) ?? 0) - (idleTicksOf(done) ?? Infinity);
   return ticks > 0 ? { do: 'run', ticks } : undefined;
 }
 
 /** Returns the actions that produce the events up to `cursor`, and then wait until `nowTicks`. */
 export function actionsUntil(
-  { history: { actions }, spans, entries }: Run<ClusterAction, WorldEvent>,
+  { history: { actions }, spans, entries }: Run<RaftAction, WorldEvent>,
   cursor: number,
   nowTicks: number,
-): ClusterAction[] {
+): RaftAction[] {
   const last = spans.findLastIndex(({ first }) => first < cursor);
-  const shortened = shortenCluster(actions[last]!, cursor - spans[last]!.first);
+  const shortened = shortenRaft(actions[last]!, cursor - spans[last]!.first);
   const ticks = Math.floor(nowTicks - entries[cursor - 1]!.timeTicks);
   return [...actions.slice(0, last), shortened, { do: 'run', ticks }];
 }

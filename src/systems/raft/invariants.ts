@@ -1,6 +1,6 @@
 // Checks Raft's invariants after every event in a figure's world.
 //
-//     clusterScenario({ ..., watch: raftInvariants() })
+//     raftScenario({ ..., watch: raftInvariants() })
 //
 // The first violation stops the world. Its `entries` are indexes into the run, so the reader can
 // seek to them.

@@ -6,9 +6,9 @@ import type { Caption } from '../../kit/text/caption.ts';
 import { listText } from '../../kit/text/format.ts';
 import { letterOf, lettersText } from '../../kit/text/nodes.ts';
 import { sentence } from '../../kit/text/sentence.ts';
-import type { ClusterAction } from './actions.ts';
+import type { RaftAction } from './actions.ts';
 import { entryAt } from './projection/log.ts';
-import { type ClusterState, nodeOf } from './projection/state.ts';
+import { nodeOf, type RaftState } from './projection/state.ts';
 import { groupsOf } from './sides.ts';
 import { partsOf, reachOf } from './situation.ts';
 
@@ -23,8 +23,8 @@ export interface KeyEvent extends StepDraft {
 
 /** The states of one cluster around its events. */
 export interface Timeline {
-  stateBefore(entry: Recorded<unknown>): ClusterState;
-  stateAfter(entry: Recorded<unknown>): ClusterState;
+  stateBefore(entry: Recorded<unknown>): RaftState;
+  stateAfter(entry: Recorded<unknown>): RaftState;
   describe(entry: Entry): Caption;
 }
 
@@ -68,7 +68,7 @@ export function stepNameOf({ event }: Entry): string | undefined {
 }
 
 /** Reports whether an event is the immediate effect of an action that is one fault or call. */
-export function isCause({ do: verb }: ClusterAction, event: WorldEvent): boolean {
+export function isCause({ do: verb }: RaftAction, event: WorldEvent): boolean {
   if (['run', 'tell', 'stage', 'network'].includes(verb)) return false;
   if (['put', 'get', 'command'].includes(verb)) return event.type === 'client.invoke';
   if (event.type === 'net.drop') return event.reason === 'dropped by hand';
@@ -76,7 +76,7 @@ export function isCause({ do: verb }: ClusterAction, event: WorldEvent): boolean
 }
 
 /** Returns the step for the immediate effect of an action, such as a crash or a partition. */
-export function causeStep(entry: Entry, state: ClusterState, caption: Caption): StepDraft {
+export function causeStep(entry: Entry, state: RaftState, caption: Caption): StepDraft {
   const { event, node } = entry;
   if (event.type === 'net.links') return partitionStep(state) ?? { caption, focus: allOf(state) };
   return { caption, focus: partsOf(['to' in event ? event.to : node]) };
@@ -154,7 +154,7 @@ export function keyEventOf(entry: Entry, timeline: Timeline): KeyEvent | undefin
 function roleEvent(
   event: RoleEvent,
   node: number,
-  before: ClusterState,
+  before: RaftState,
   step: (topic: string, weight: number, caption?: string) => KeyEvent,
 ): KeyEvent | undefined {
   const letter = letterOf(node);
@@ -189,7 +189,7 @@ function roleEvent(
 }
 
 /** A server that cannot reach a majority loses its election whether or not it has a rival. */
-function canWin(state: ClusterState, id: number): boolean {
+function canWin(state: RaftState, id: number): boolean {
   const node = nodeOf(state, id);
   return !!node && reachOf(state, node).hasQuorum;
 }
@@ -203,7 +203,7 @@ function stepDownText(letter: string, { reason, term }: RoleEvent) {
   return `${letter} ${causes[reason] ?? `learns of term ${term}`}, so it steps down as leader.`;
 }
 
-function partitionStep(state: ClusterState): StepDraft | undefined {
+function partitionStep(state: RaftState): StepDraft | undefined {
   const groups = groupsIn(state).sort((a, b) => a.length - b.length);
   const [smallest = [], other, third] = groups;
   if (!other) return undefined;
@@ -213,13 +213,13 @@ function partitionStep(state: ClusterState): StepDraft | undefined {
   return { caption, focus: partsOf(smallest) };
 }
 
-function groupsIn({ nodes, network }: ClusterState): number[][] {
+function groupsIn({ nodes, network }: RaftState): number[][] {
   return groupsOf(
     nodes.map(({ id }) => id),
     network.severed,
   );
 }
 
-function allOf({ nodes }: ClusterState): string[] {
+function allOf({ nodes }: RaftState): string[] {
   return partsOf(nodes.map(({ id }) => id));
 }

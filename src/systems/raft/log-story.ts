@@ -12,11 +12,11 @@ import { withEnding } from './ending.ts';
 import { contentsOf, entryParts, mainEntry } from './entries.ts';
 import { causeStep, isCause, type KeyEvent, keyEventOf } from './key-events.ts';
 import { isBehind, workingLeader } from './moves.ts';
-import { type ClusterPassage, outcomeCode, stepsAfter, withName } from './narrate.ts';
+import { outcomeCode, type RaftPassage, stepsAfter, withName } from './narrate.ts';
 import type { OperationView, Request } from './projection/clients.ts';
 import { entryAt, type LogEntry, lastIndex } from './projection/log.ts';
 import type { NodeView } from './projection/node.ts';
-import { type ClusterState, nodeOf } from './projection/state.ts';
+import { nodeOf, type RaftState } from './projection/state.ts';
 import { confirmedBy } from './scene.ts';
 import { sidesOf } from './sides.ts';
 import { partsOf, reachOf, situationOf } from './situation.ts';
@@ -31,7 +31,7 @@ const BASIC_ON =
 const BASIC_OFF =
   'A server now asks for pre-votes before it starts an election, and a leader steps down if it can’t reach a majority.';
 
-export function narrateLogMap(passage: ClusterPassage): StepDraft[] {
+export function narrateLogMap(passage: RaftPassage): StepDraft[] {
   const { action, entries } = passage;
   if (action.do === 'basic')
     return [{ caption: action.isOn ? BASIC_ON : BASIC_OFF, code: 'setting', motionMs: 0 }];
@@ -58,7 +58,7 @@ export function narrateLogMap(passage: ClusterPassage): StepDraft[] {
 }
 
 /** Reports whether an event would distract from the outcome of the action during playback. */
-function isIncidental({ event, node }: Entry, { action, after }: ClusterPassage): boolean {
+function isIncidental({ event, node }: Entry, { action, after }: RaftPassage): boolean {
   if (event.type === 'raft.vote')
     return action.do !== 'timeout' && event.reason !== 'log is behind';
   if (event.type === 'net.links') return event.severed.length === 0;
@@ -69,7 +69,7 @@ function isIncidental({ event, node }: Entry, { action, after }: ClusterPassage)
 }
 
 /** Returns the step for the immediate effect of the action, and where the key events start. */
-function causeOf(passage: ClusterPassage): { step: StepDraft; end: number } | undefined {
+function causeOf(passage: RaftPassage): { step: StepDraft; end: number } | undefined {
   const { action, entries } = passage;
   const at = action.do !== 'timeout' && entries.find(({ event }) => isCause(action, event));
   if (!at) return undefined;
@@ -99,7 +99,7 @@ function causeOf(passage: ClusterPassage): { step: StepDraft; end: number } | un
   return { step, end };
 }
 
-function requestText({ operations }: ClusterState, { call, key, value }: Request): Caption {
+function requestText({ operations }: RaftState, { call, key, value }: Request): Caption {
   const keys = operations.map((operation) => operation.key);
   const name = code(shortKey(key, keys, WORD_LENGTH_MAX));
   return call === 'put'
@@ -107,13 +107,13 @@ function requestText({ operations }: ClusterState, { call, key, value }: Request
     : sentence`a ${call} of ${name}`;
 }
 
-function entryText(state: ClusterState, entry: LogEntry): Caption {
+function entryText(state: RaftState, entry: LogEntry): Caption {
   const contents = contentsOf(state, entry);
   if (typeof contents === 'string') return [entry.kind === 'noop' ? 'its no-op' : 'an entry'];
   return requestText(state, { ...contents, call: contents.value === null ? 'delete' : 'put' });
 }
 
-function logEventOf(entry: Entry, passage: ClusterPassage): KeyEvent | undefined {
+function logEventOf(entry: Entry, passage: RaftPassage): KeyEvent | undefined {
   const { event, node } = entry;
   const letter = letterOf(node);
   const step = (weight: number, caption: CaptionSource, focus = partsOf([node])): KeyEvent => ({
@@ -192,7 +192,7 @@ function preVoteEvent(
 
 function refusalText(
   { candidate, term, reason }: WorldEventOf<'raft.vote'>,
-  state: ClusterState,
+  state: RaftState,
   voter: number,
 ): string {
   const [own, other] = [letterOf(voter), letterOf(candidate)];
@@ -215,7 +215,7 @@ function refusalText(
   return `${start}, whose log is behind: it ends with entry ${claimed}, and ${own}’s ends with entry ${lastIndex(log)} of term ${lastTerm}.`;
 }
 
-function resultOf(passage: ClusterPassage): StepDraft {
+function resultOf(passage: RaftPassage): StepDraft {
   const { action, after } = passage;
   if (after.violation) return situationOf(after);
   const isCall = (action.do === 'put' || action.do === 'get') && passage.find('client.invoke');
@@ -231,7 +231,7 @@ function resultOf(passage: ClusterPassage): StepDraft {
   return repairOf(passage) ?? standingOf(after);
 }
 
-function responseText(state: ClusterState, operation: OperationView): CaptionSource {
+function responseText(state: RaftState, operation: OperationView): CaptionSource {
   const { call, outcome, attempts } = operation;
   const server = nodeOf(state, attempts.at(-1)?.to ?? 0);
   if (!server || outcome === 'unknown') return 'The client gets no response.';
@@ -252,7 +252,7 @@ function responseText(state: ClusterState, operation: OperationView): CaptionSou
 }
 
 /** Explains a result that differs from the value that the servers have applied by now. */
-function readText(state: ClusterState, get: OperationView): Caption {
+function readText(state: RaftState, get: OperationView): Caption {
   const start = sentence`The get returns ${get.result === null ? 'no value' : word(get.result, 32)}.`;
   const write = state.operations
     .filter(({ call, key, appliedIndex }) => call === 'put' && key === get.key && appliedIndex > 0)
@@ -265,7 +265,7 @@ function readText(state: ClusterState, get: OperationView): Caption {
 }
 
 /** Explains why a server that the reader has timed out has not become the leader. */
-function defeatText(passage: ClusterPassage, id: number): string | undefined {
+function defeatText(passage: RaftPassage, id: number): string | undefined {
   const { before, after } = passage;
   const candidate = nodeOf(before, id);
   if (!candidate || nodeOf(after, id)?.role === 'leader') return undefined;
@@ -293,7 +293,7 @@ function defeatText(passage: ClusterPassage, id: number): string | undefined {
   return `${letter} loses, because it is too late for the term ${term} vote of ${lettersText(refusing())}.${isOld ? ' In a later term, its old log would defeat it.' : ''}`;
 }
 
-function repairOf(passage: ClusterPassage): StepDraft | undefined {
+function repairOf(passage: RaftPassage): StepDraft | undefined {
   const { action, before, after } = passage;
   const leader = workingLeader(before);
   if (action.until !== 'settled' || !leader) return undefined;
@@ -316,7 +316,7 @@ function repairOf(passage: ClusterPassage): StepDraft | undefined {
 }
 
 /** Returns a running server that the working leader can reach, and that lacks a committed entry. */
-export function laggardOf(state: ClusterState): NodeView | undefined {
+export function laggardOf(state: RaftState): NodeView | undefined {
   const leader = workingLeader(state);
   if (!leader) return undefined;
   const side = sidesOf(state).find((ids) => ids.includes(leader.id)) ?? [];
@@ -331,7 +331,7 @@ export function laggardOf(state: ClusterState): NodeView | undefined {
 }
 
 /** Describes the cluster in one sentence. */
-function standingOf(state: ClusterState): StepDraft {
+function standingOf(state: RaftState): StepDraft {
   const laggard = laggardOf(state);
   if (!laggard || laggard.role === 'leader') return situationOf(state);
   return {
@@ -342,7 +342,7 @@ function standingOf(state: ClusterState): StepDraft {
 }
 
 /** Describes the cluster at any event, including the middle of a pre-vote or of a write. */
-export function stateText(state: ClusterState): Caption {
+export function stateText(state: RaftState): Caption {
   const leader = workingLeader(state);
   const asking = state.nodes.find(
     (node) => node.role === 'pre-candidate' && reachOf(state, node).hasQuorum,

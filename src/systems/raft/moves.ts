@@ -3,10 +3,10 @@
 
 import { FIRST_CLIENT } from '../../kit/engine.ts';
 import { ms } from '../../kit/text/time.ts';
-import type { ClusterAction } from './actions.ts';
+import type { RaftAction } from './actions.ts';
 import { lastIndex } from './projection/log.ts';
 import type { NodeView } from './projection/node.ts';
-import { type ClusterState, leadersOf } from './projection/state.ts';
+import { leadersOf, type RaftState } from './projection/state.ts';
 import { sidesOf } from './sides.ts';
 import { reachOf } from './situation.ts';
 
@@ -15,16 +15,16 @@ const SETTLE_TICKS_MAX = ms(1500);
 const ROUND_TRIP_TICKS = ms(29);
 
 export const SETTLING = { forTicks: SETTLE_TICKS_MAX, until: 'settled' } as const;
-export const WAIT: ClusterAction = { do: 'run', ticks: SETTLE_TICKS_MAX, until: 'settled' };
+export const WAIT: RaftAction = { do: 'run', ticks: SETTLE_TICKS_MAX, until: 'settled' };
 
 /** Starts a cluster, and makes A its first leader. */
-export const ELECT_A: readonly ClusterAction[] = [
+export const ELECT_A: readonly RaftAction[] = [
   { do: 'run', ticks: ms(50), until: 'started' },
   { do: 'timeout', node: 1, forTicks: ms(100) },
 ];
 
 /** Leaves A with the smallest majority of five servers. */
-export const WITHOUT_D_AND_E: readonly ClusterAction[] = [
+export const WITHOUT_D_AND_E: readonly RaftAction[] = [
   ...ELECT_A,
   {
     do: 'partition',
@@ -45,7 +45,7 @@ export const CHOSEN_CANDIDATES = {
 } as const;
 
 /** Returns a put or, without a value, a get that a working leader can complete. */
-export function request(via: number, key: string, value?: string): ClusterAction {
+export function request(via: number, key: string, value?: string): RaftAction {
   const client = FIRST_CLIENT;
   return value === undefined
     ? { do: 'get', client, key, via, ...SETTLING }
@@ -53,28 +53,23 @@ export function request(via: number, key: string, value?: string): ClusterAction
 }
 
 /** Like `request`, for any server. If it is not a working leader, time stops after a round trip. */
-export function requestIn(
-  state: ClusterState,
-  via: number,
-  key: string,
-  value?: string,
-): ClusterAction {
+export function requestIn(state: RaftState, via: number, key: string, value?: string): RaftAction {
   const action = request(via, key, value);
   if (workingLeader(state)?.id === via) return action;
   const { until: _, ...brief } = action;
   return { ...brief, forTicks: ROUND_TRIP_TICKS };
 }
 
-export function crash(node: number): ClusterAction {
+export function crash(node: number): RaftAction {
   return { do: 'crash', node, forTicks: ROUND_TRIP_TICKS / 2 };
 }
 
-export function restart(node: number): ClusterAction {
+export function restart(node: number): RaftAction {
   return { do: 'restart', node, forTicks: ms(50), until: 'started' };
 }
 
 /** Moves a server to the side of a partition that has `peer`, or else to a new side. */
-export function moveServer(state: ClusterState, node: number, peer?: number): ClusterAction {
+export function moveServer(state: RaftState, node: number, peer?: number): RaftAction {
   const sides = sidesOf(state).map((side) => side.filter((id) => id !== node));
   const groups = (
     peer ? sides.map((side) => (side.includes(peer) ? [...side, node] : side)) : [[node], ...sides]
@@ -83,7 +78,7 @@ export function moveServer(state: ClusterState, node: number, peer?: number): Cl
 }
 
 /** Returns the leader of the newest term that has had one, if it can reach a majority. */
-export function workingLeader(state: ClusterState): NodeView | undefined {
+export function workingLeader(state: RaftState): NodeView | undefined {
   const [leader] = leadersOf(state);
   const isNewest = leader?.term === state.terms.findLast((term) => term.leader)?.term;
   return leader?.machine === 'up' && isNewest && reachOf(state, leader).hasQuorum
@@ -99,7 +94,7 @@ export function isBehind(one: NodeView, other: NodeView): boolean {
 }
 
 /** Returns the move that cuts a server off or, if it is cut off, joins it to the largest other side. */
-export function linkMove(state: ClusterState, node: number) {
+export function linkMove(state: RaftState, node: number) {
   const sides = sidesOf(state);
   const [largest = []] = sides;
   const isCutOff = sides.length > 1 && (!largest.includes(node) || largest.length === 1);

@@ -6,11 +6,11 @@ import type { Passage, StepDraft } from '../../kit/play/steps.ts';
 import { captionOf } from '../../kit/text/caption.ts';
 import { capitalize } from '../../kit/text/format.ts';
 import { letterOf } from '../../kit/text/nodes.ts';
-import type { ClusterAction } from './actions.ts';
+import type { RaftAction } from './actions.ts';
 import { causeStep, isCause, keyEventOf } from './key-events.ts';
 import { callIn, outcomeText, stepsAfter } from './narrate.ts';
 import type { OperationView } from './projection/clients.ts';
-import { type ClusterState, leadersOf } from './projection/state.ts';
+import { leadersOf, type RaftState } from './projection/state.ts';
 import { partsOf } from './situation.ts';
 
 /** 0 is the left cluster, and 1 is the right. */
@@ -18,10 +18,10 @@ export type Side = 0 | 1;
 export type PairEvent = WorldEvent & { readonly side: Side };
 
 export interface PairState {
-  readonly sides: readonly [ClusterState, ClusterState];
+  readonly sides: readonly [RaftState, RaftState];
 }
 
-type PairPassage = Passage<ClusterAction, PairState, PairEvent>;
+type PairPassage = Passage<RaftAction, PairState, PairEvent>;
 
 export function narratePair(passage: PairPassage, names: readonly string[]): StepDraft[] {
   const { action, entries, after } = passage;
@@ -59,7 +59,7 @@ function focusOn(sides: readonly Side[], { focus = [] }: StepDraft): string[] {
 }
 
 /** Describes the result in one cluster, and lists the nodes that the description is about. */
-function resultOf(action: ClusterAction, state: ClusterState): [text: string, ids: number[]] {
+function resultOf(action: RaftAction, state: RaftState): [text: string, ids: number[]] {
   if (state.violation) return [`${state.violation.invariant} is violated`, []];
   const call = callIn(action, state);
   if (call)
@@ -77,7 +77,7 @@ function resultOf(action: ClusterAction, state: ClusterState): [text: string, id
 }
 
 /** Reports whether a read returned a value that an acknowledged put had already replaced. */
-export function isStale(read: OperationView, { operations }: ClusterState): boolean {
+export function isStale(read: OperationView, { operations }: RaftState): boolean {
   const puts = operations.filter(({ call }) => call === 'put');
   const source = puts.findLastIndex(({ value }) => value === read.result);
   const newest = puts.findLastIndex(

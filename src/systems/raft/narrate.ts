@@ -11,16 +11,16 @@ import type { Recorded, WorldEvent } from '../../kit/engine.ts';
 import { keySteps, type Passage, STEPS_MAX, type StepDraft } from '../../kit/play/steps.ts';
 import { letterOf } from '../../kit/text/nodes.ts';
 import { msText } from '../../kit/text/time.ts';
-import { type ClusterAction, clusterLabel } from './actions.ts';
+import { type RaftAction, raftLabel } from './actions.ts';
 import { withEnding } from './ending.ts';
 import { causeStep, isCause, type KeyEvent, keyEventOf, stepNameOf } from './key-events.ts';
 import type { OperationView } from './projection/clients.ts';
-import type { ClusterState } from './projection/state.ts';
+import type { RaftState } from './projection/state.ts';
 import { partsOf, situationOf } from './situation.ts';
 
-export type ClusterPassage = Passage<ClusterAction, ClusterState, WorldEvent>;
+export type RaftPassage = Passage<RaftAction, RaftState, WorldEvent>;
 
-export function narrateCluster(passage: ClusterPassage): StepDraft[] {
+export function narrateRaft(passage: RaftPassage): StepDraft[] {
   const call = callIn(passage.action, passage.after);
   const isDone = call?.outcome === 'ok' && !passage.after.violation;
   const steps = eventSteps(passage, (key) => !isDone || key.topic !== 'client.return');
@@ -35,7 +35,7 @@ export function narrateCluster(passage: ClusterPassage): StepDraft[] {
 
 /** Names the code that ended an operation: the leader's acknowledgment, or else the client's. */
 export function outcomeCode(
-  passage: ClusterPassage,
+  passage: RaftPassage,
   { call, client, outcome }: OperationView,
 ): StepDraft['code'] {
   const at = passage
@@ -47,7 +47,7 @@ export function outcomeCode(
 
 /** Returns the steps that precede an action's result: its cause and its key events. */
 export function eventSteps(
-  passage: ClusterPassage,
+  passage: RaftPassage,
   isWanted: (key: KeyEvent) => boolean = () => true,
 ): StepDraft[] {
   const { action, entries } = passage;
@@ -56,7 +56,7 @@ export function eventSteps(
   const cause = at && state && { ...causeStep(at, state, passage.describe(at)), at };
   const first =
     action.do === 'network'
-      ? { caption: `${clusterLabel(action)} from now on.`, code: 'setting' }
+      ? { caption: `${raftLabel(action)} from now on.`, code: 'setting' }
       : cause;
   const steps = stepsAfter(first, passage, (entry) => {
     const key = entry.index > (at?.index ?? -1) ? keyEventOf(entry, passage) : undefined;
@@ -73,7 +73,7 @@ export function withName(step: StepDraft): StepDraft {
 }
 
 /** If the step is a restart, names the code that loads Raft's state, which runs somewhat later. */
-function withRecovery(step: StepDraft, passage: ClusterPassage): StepDraft {
+function withRecovery(step: StepDraft, passage: RaftPassage): StepDraft {
   const start = passage.find('node.start', (entry) => entry === step.at);
   if (!start) return step;
   const code = passage.find(
@@ -103,7 +103,7 @@ export function stepsAfter<S, E extends { readonly type: string }>(
 }
 
 /** Returns the operation that a put or a get has started, unless its client is still busy. */
-export function callIn(action: ClusterAction, state: ClusterState): OperationView | undefined {
+export function callIn(action: RaftAction, state: RaftState): OperationView | undefined {
   if (action.do !== 'put' && action.do !== 'get') return undefined;
   const call = state.operations.findLast(({ client }) => client === action.client);
   return call?.call === action.do ? call : undefined;

@@ -19,41 +19,41 @@ import { type Context, defineScenario, type Scenario } from '../../kit/play/scen
 import type { CaptionSource } from '../../kit/text/caption.ts';
 import {
   buttonOf,
-  CLUSTER_ACTIONS,
-  type ClusterAction,
   isAtOnce,
-  shortenCluster,
+  RAFT_ACTIONS,
+  type RaftAction,
+  shortenRaft,
   VIOLATED,
 } from './actions.ts';
 import { withEnding } from './ending.ts';
 import { narratePair, type PairEvent, type PairState, type Side } from './narrate-pair.ts';
-import { clusterProjection } from './projection/state.ts';
-import { type ClusterSetup, ClusterWorld } from './world.ts';
+import { raftProjection } from './projection/state.ts';
+import { type RaftSetup, RaftWorld } from './world.ts';
 
 export type { PairEvent, PairState, Side };
 
-export interface PairSide extends ClusterSetup {
+export interface PairSide extends RaftSetup {
   readonly name: string;
 }
 
 export interface PairOptions {
   readonly id: string;
   readonly seed?: number;
-  readonly script?: readonly ClusterAction[];
+  readonly script?: readonly RaftAction[];
   readonly setupCount?: number;
   readonly opening?: CaptionSource;
   readonly sides: readonly [PairSide, PairSide];
-  readonly buttons?: readonly ClusterAction[];
+  readonly buttons?: readonly RaftAction[];
   readonly prompt?: PairScenario['prompt'];
 }
 
-export type PairScenario = Scenario<PairWorld, ClusterAction, PairState, PairEvent>;
+export type PairScenario = Scenario<PairWorld, RaftAction, PairState, PairEvent>;
 
 export function pairScenario(options: PairOptions): PairScenario {
   const { id, seed = 1, script = [], opening, sides, prompt } = options;
   const projections = sides.map((side) =>
-    clusterProjection({ servers: serversOf(side), clients: clientsOf(side) }),
-  ) as [ReturnType<typeof clusterProjection>, ReturnType<typeof clusterProjection>];
+    raftProjection({ servers: serversOf(side), clients: clientsOf(side) }),
+  ) as [ReturnType<typeof raftProjection>, ReturnType<typeof raftProjection>];
   return defineScenario({
     id,
     version: BEHAVIOR_VERSION,
@@ -61,7 +61,7 @@ export function pairScenario(options: PairOptions): PairScenario {
     script,
     setupCount: options.setupCount,
     create: (context) => new PairWorld(context, sides),
-    shorten: shortenCluster,
+    shorten: shortenRaft,
     atOnce: isAtOnce,
     ended: ({ sides }) => (sides.some(({ violation }) => violation) ? VIOLATED : undefined),
     isInVirtualTime: true,
@@ -72,7 +72,7 @@ export function pairScenario(options: PairOptions): PairScenario {
         : { sides: [left, projections[1].project(right, entry)] },
     ...(opening && { opening }),
     systemOf: ({ event }) => sides[event.side].name,
-    actions: CLUSTER_ACTIONS,
+    actions: RAFT_ACTIONS,
     buttons: () => (options.buttons ?? []).map(buttonOf),
     narrate: (passage) => withEnding(passage, narratePair(passage, [sides[0].name, sides[1].name])),
     ...(prompt && { prompt }),
@@ -89,7 +89,7 @@ export function eventsOf(
 
 /** Advances both worlds in lockstep. */
 class PairWorld {
-  readonly #worlds: readonly [ClusterWorld, ClusterWorld];
+  readonly #worlds: readonly [RaftWorld, RaftWorld];
   #eventCount = 0;
 
   constructor({ seed, trace, stamp }: Context<PairEvent>, sides: PairOptions['sides']) {
@@ -98,20 +98,20 @@ class PairWorld {
         this.#eventCount++;
         trace({ ...event, side });
       };
-      return new ClusterWorld({ seed, trace: onEvent, stamp }, sides[side]);
+      return new RaftWorld({ seed, trace: onEvent, stamp }, sides[side]);
     };
     this.#worlds = [make(0), make(1)];
   }
 
-  apply(action: ClusterAction): void {
+  apply(action: RaftAction): void {
     const { forTicks = 0, events = Number.POSITIVE_INFINITY, ...plain } = action;
     this.#eventCount = 0;
     const ticks = plain.do === 'run' ? plain.ticks : forTicks;
-    if (plain.do !== 'run') this.#act(plain as ClusterAction, events);
+    if (plain.do !== 'run') this.#act(plain as RaftAction, events);
     this.#run(ticks, events);
   }
 
-  #act(action: ClusterAction, eventsMax: number): void {
+  #act(action: RaftAction, eventsMax: number): void {
     for (const world of this.#worlds) if (this.#eventCount < eventsMax) world.apply(action);
   }
 

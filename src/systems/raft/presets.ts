@@ -14,7 +14,7 @@ import { TICKS_PER_MS } from '../../kit/engine.ts';
 import type { PresetState } from './actions.ts';
 
 /** The cluster operations needed to produce a preset state. */
-export interface ClusterControls {
+export interface RaftControls {
   readonly servers: readonly number[];
   readonly clients: readonly number[];
   /** Returns the live servers that claim leadership, highest term first. */
@@ -29,7 +29,7 @@ export interface ClusterControls {
 
 const ELECTION_TICKS = 1000 * TICKS_PER_MS;
 
-export function producePreset(cluster: ClusterControls, state: PresetState): void {
+export function producePreset(cluster: RaftControls, state: PresetState): void {
   const leader = settle(cluster);
   if (leader === undefined) return;
   if (state === 'split vote') splitVote(cluster, leader);
@@ -37,7 +37,7 @@ export function producePreset(cluster: ClusterControls, state: PresetState): voi
 }
 
 /** Partitions the leader and one follower from the others, which then elect a new leader. */
-function partitionLeader(cluster: ClusterControls, leader: number, writes: boolean): void {
+function partitionLeader(cluster: RaftControls, leader: number, writes: boolean): void {
   const behind = cluster.servers.filter((id) => id !== leader).slice(0, 1);
   const others = cluster.servers.filter((id) => id !== leader && !behind.includes(id));
   cluster.act({ do: 'partition', groups: [[leader, ...behind], others] });
@@ -49,7 +49,7 @@ function partitionLeader(cluster: ClusterControls, leader: number, writes: boole
 }
 
 /** Heals the network, restarts crashed servers, and waits for a single leader. */
-export function settle(cluster: ClusterControls): number | undefined {
+export function settle(cluster: RaftControls): number | undefined {
   cluster.act({ do: 'heal' });
   for (const node of cluster.servers) {
     cluster.act({ do: 'resume', node });
@@ -61,7 +61,7 @@ export function settle(cluster: ClusterControls): number | undefined {
 }
 
 /** Writes through this particular leader, by cutting the client off from the other servers. */
-function write(cluster: ClusterControls, leader: number, value: string): void {
+function write(cluster: RaftControls, leader: number, value: string): void {
   const [client] = cluster.clients;
   if (client === undefined) return;
   const others = cluster.servers.filter((id) => id !== leader);
@@ -72,7 +72,7 @@ function write(cluster: ClusterControls, leader: number, value: string): void {
 }
 
 /** Makes two servers time out together, each able to reach only half of the others. */
-function splitVote(cluster: ClusterControls, leader: number): void {
+function splitVote(cluster: RaftControls, leader: number): void {
   cluster.act({ do: 'crash', node: leader });
   const all = cluster.servers.filter((id) => id !== leader);
   const isCandidate = (id: number) => /candidate/.test(cluster.roleOf(id) ?? '');
@@ -101,6 +101,6 @@ const ROUND_TICKS = 40 * TICKS_PER_MS;
 /** One-way links to cut, as a sender and the nodes that it cannot reach. */
 type Cuts = readonly (readonly [from: number, to: readonly number[]])[];
 
-function change(cluster: ClusterControls, cuts: Cuts, verb: 'sever' | 'mend'): void {
+function change(cluster: RaftControls, cuts: Cuts, verb: 'sever' | 'mend'): void {
   for (const [from, all] of cuts) for (const to of all) cluster.act({ do: verb, from, to });
 }

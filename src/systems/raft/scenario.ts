@@ -2,7 +2,7 @@
 // figure:
 //
 //     // scenario.ts
-//     export const election = clusterScenario({
+//     export const election = raftScenario({
 //       id: 'election',                          // in every link
 //       seed: 7,
 //       script: [{ do: 'run', ticks: 900_000 }], // microseconds of virtual time
@@ -13,13 +13,13 @@
 //     });                                        //   actions appear with the selection
 //
 //     // Election.svelte
-//     <ClusterFigure scenario={election} question="Who leads, and who says so?" />
+//     <RaftFigure scenario={election} question="Who leads, and who says so?" />
 //
 // Facts and exercises run a scenario without rendering it. `run(election, { ...scriptOf(election),
 // actions })` returns the events, and `entries.reduce(election.project, election.initial)` returns
 // the final state.
 //
-// 1. The state is always a `ClusterState`, whichever part of it the figure shows.
+// 1. The state is always a `RaftState`, whichever part of it the figure shows.
 // 2. Playback follows virtual time.
 // 3. An action in the middle of a run forks the run at that exact step.
 // 4. Custom buttons are actions (`buttons: [{ do: 'crash', node: 1, forTicks: 300_000 }]`).
@@ -37,69 +37,69 @@ import { type ActionButton, defineScenario, type Scenario } from '../../kit/play
 import type { CaptionSource } from '../../kit/text/caption.ts';
 import {
   buttonOf,
-  CLUSTER_ACTIONS,
-  type ClusterAction,
   isAtOnce,
   type PresetState,
-  shortenCluster,
+  RAFT_ACTIONS,
+  type RaftAction,
+  shortenRaft,
   VIOLATED,
 } from './actions.ts';
 import { remainder } from './idle.ts';
-import { narrateCluster } from './narrate.ts';
-import { type ClusterState, clusterProjection } from './projection/state.ts';
+import { narrateRaft } from './narrate.ts';
+import { type RaftState, raftProjection } from './projection/state.ts';
 import { restartButton } from './scene.ts';
-import { type ClusterSetup, ClusterWorld } from './world.ts';
+import { type RaftSetup, RaftWorld } from './world.ts';
 
-export type ClusterScenario = Scenario<ClusterWorld, ClusterAction, ClusterState, WorldEvent>;
+export type RaftScenario = Scenario<RaftWorld, RaftAction, RaftState, WorldEvent>;
 
 /** The run that an exercise's check receives. */
-export type ClusterResult = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
+export type RaftResult = HistoryResult<RaftAction, RaftState, WorldEvent>;
 
 /** The name of a standard button. A figure can also offer its own actions. */
 export type ButtonName = (typeof BUTTONS)[number] | 'crash leader' | 'restart' | PresetState;
 
-export interface ClusterOptions extends ClusterSetup {
+export interface RaftScenarioOptions extends RaftSetup {
   readonly id: string;
   readonly seed?: number;
-  readonly script?: readonly ClusterAction[];
+  readonly script?: readonly RaftAction[];
   readonly setupCount?: number;
   readonly opening?: CaptionSource;
   /** Default: run, put, get, isolate leader, heal. */
-  readonly buttons?: readonly (ButtonName | ClusterAction)[];
+  readonly buttons?: readonly (ButtonName | RaftAction)[];
   /** The virtual time that runs after each button press. Defaults to 400 ms. */
   readonly forTicks?: number;
   /** Set if a clock (clock.svelte.ts) lengthens the run, which then grows without a replay. */
   readonly hasClock?: boolean;
   /** Replaces the default narration, whose parts it can reuse (narrate.ts). */
-  readonly narrate?: ClusterScenario['narrate'];
-  readonly poster?: ClusterScenario['poster'];
-  readonly prompt?: ClusterScenario['prompt'];
+  readonly narrate?: RaftScenario['narrate'];
+  readonly poster?: RaftScenario['poster'];
+  readonly prompt?: RaftScenario['prompt'];
 }
 
 const FOR_TICKS = 400 * TICKS_PER_MS;
 const BUTTONS = ['run', 'put', 'get', 'isolate leader', 'heal'] as const;
 
-export function clusterScenario(options: ClusterOptions): ClusterScenario {
+export function raftScenario(options: RaftScenarioOptions): RaftScenario {
   const { id, seed = 1, script = [], opening, poster, prompt } = options;
   const members = { servers: serversOf(options), clients: clientsOf(options) };
-  const { initial, project } = clusterProjection(members);
+  const { initial, project } = raftProjection(members);
   return defineScenario({
     id,
     version: BEHAVIOR_VERSION,
     seed,
     script,
     setupCount: options.setupCount,
-    create: (context) => new ClusterWorld(context, options),
-    shorten: shortenCluster,
+    create: (context) => new RaftWorld(context, options),
+    shorten: shortenRaft,
     atOnce: isAtOnce,
     ended: ({ violation }) => violation && VIOLATED,
     isInVirtualTime: true,
     initial,
     project,
     ...(opening && { opening }),
-    actions: CLUSTER_ACTIONS,
+    actions: RAFT_ACTIONS,
     buttons: (state) => (options.buttons ?? BUTTONS).map((one) => namedButton(one, state, options)),
-    narrate: options.narrate ?? narrateCluster,
+    narrate: options.narrate ?? narrateRaft,
     ...(options.hasClock && { remainder }),
     ...(poster && { poster }),
     ...(prompt && { prompt }),
@@ -107,10 +107,10 @@ export function clusterScenario(options: ClusterOptions): ClusterScenario {
 }
 
 function namedButton(
-  button: ButtonName | ClusterAction,
-  state: ClusterState,
-  options: ClusterOptions,
-): ActionButton<ClusterAction> {
+  button: ButtonName | RaftAction,
+  state: RaftState,
+  options: RaftScenarioOptions,
+): ActionButton<RaftAction> {
   if (typeof button !== 'string') return buttonOf(button);
   const { forTicks = FOR_TICKS } = options;
   const [client = 0] = state.clients;
@@ -140,9 +140,9 @@ function namedButton(
 
 function leaderButton(
   fault: 'isolate' | 'crash',
-  state: ClusterState,
+  state: RaftState,
   forTicks: number,
-): ActionButton<ClusterAction> {
+): ActionButton<RaftAction> {
   const leaders = state.nodes.filter(({ role, machine }) => role === 'leader' && machine === 'up');
   const newest = leaders.sort((a, b) => b.term - a.term)[0];
   return {

@@ -2,17 +2,14 @@
 
 import type { ActionButton } from '../../kit/play/scenario.ts';
 import { letterOf } from '../../kit/text/nodes.ts';
-import type { ClusterAction } from './actions.ts';
+import type { RaftAction } from './actions.ts';
 import { entryAt } from './projection/log.ts';
 import type { MessageView } from './projection/network.ts';
 import type { NodeView } from './projection/node.ts';
-import { type ClusterState, nodeOf } from './projection/state.ts';
+import { nodeOf, type RaftState } from './projection/state.ts';
 
 /** Returns the button that restarts the first crashed server. */
-export function restartButton(
-  { nodes }: ClusterState,
-  forTicks: number,
-): ActionButton<ClusterAction> {
+export function restartButton({ nodes }: RaftState, forTicks: number): ActionButton<RaftAction> {
   const down = nodes.find(({ machine }) => machine === 'down');
   return {
     label: down ? `Restart ${letterOf(down.id)}` : 'Restart',
@@ -29,10 +26,7 @@ export function voteLabel({ name, note, to }: MessageView): string | undefined {
 }
 
 /** Reports whether a response confirms new entries, as opposed to answering a heartbeat. */
-export function confirmsEntries(
-  { name, note, from, to }: MessageView,
-  state: ClusterState,
-): boolean {
+export function confirmsEntries({ name, note, from, to }: MessageView, state: RaftState): boolean {
   const known = nodeOf(state, to)?.peers.find(({ peer }) => peer === from);
   if (name !== 'append-reply' || !known) return false;
   return Number(/has (\d+)/.exec(note)?.[1] ?? 0) > known.matchIndex;

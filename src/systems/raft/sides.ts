@@ -1,6 +1,6 @@
 // The sides into which cut links divide a cluster.
 
-import type { ClusterState } from './projection/state.ts';
+import type { RaftState } from './projection/state.ts';
 
 /** Returns the groups of directly or indirectly connected servers. A healthy cluster has one. */
 export function groupsOf(
@@ -25,7 +25,7 @@ export function groupsOf(
 }
 
 /** Returns the sides of a partition, largest first. A whole network has one. */
-export function sidesOf({ nodes, network }: ClusterState): number[][] {
+export function sidesOf({ nodes, network }: RaftState): number[][] {
   const ids = nodes.map(({ id }) => id);
   return groupsOf(ids, network.severed).sort((a, b) => b.length - a.length);
 }

@@ -6,7 +6,7 @@ import type { StepDraft } from '../../kit/play/steps.ts';
 import { letterOf, lettersText } from '../../kit/text/nodes.ts';
 import { sentence } from '../../kit/text/sentence.ts';
 import type { NodeView } from './projection/node.ts';
-import { type ClusterState, leadersOf, type ViolationView } from './projection/state.ts';
+import { leadersOf, type RaftState, type ViolationView } from './projection/state.ts';
 
 /** The longest violation that a sentence spells out. The figure shows the full text as well. */
 const VIOLATION_CHARACTERS_MAX = 120;
@@ -17,12 +17,12 @@ export function partsOf(ids: readonly number[]): string[] {
 }
 
 /** Returns the candidates of the newest term. */
-export function candidatesOf({ nodes, terms }: ClusterState): NodeView[] {
+export function candidatesOf({ nodes, terms }: RaftState): NodeView[] {
   return nodes.filter(({ role, term }) => role === 'candidate' && term === terms.at(-1)?.term);
 }
 
 /** Describes the cluster's leader, or the reason that it has no working one. */
-export function situationOf(state: ClusterState): StepDraft {
+export function situationOf(state: RaftState): StepDraft {
   const trouble = troubleOf(state);
   if (trouble) return trouble;
   const leader = leadersOf(state)[0] as NodeView;
@@ -36,7 +36,7 @@ export function situationOf(state: ClusterState): StepDraft {
 }
 
 /** Explains why the cluster does not have exactly one working leader, if it does not. */
-export function troubleOf(state: ClusterState): StepDraft | undefined {
+export function troubleOf(state: RaftState): StepDraft | undefined {
   const leaders = leadersOf(state);
   const [leader, rival] = leaders;
   const focus = partsOf(leaders.map(({ id }) => id));
@@ -59,7 +59,7 @@ function rivalryText(leader: NodeView, rival: NodeView): string {
     : `${newer} leads term ${leader.term}. ${older} hasn’t learned of that term, so it still considers itself the leader.`;
 }
 
-function handicapText(state: ClusterState, leader: NodeView): string | undefined {
+function handicapText(state: RaftState, leader: NodeView): string | undefined {
   const letter = letterOf(leader.id);
   const { reached, voters, hasQuorum } = reachOf(state, leader);
   if (leader.machine === 'paused')
@@ -73,7 +73,7 @@ function handicapText(state: ClusterState, leader: NodeView): string | undefined
     : undefined;
 }
 
-function leaderlessStep(state: ClusterState): StepDraft {
+function leaderlessStep(state: RaftState): StepDraft {
   const all = partsOf(state.nodes.map(({ id }) => id));
   const candidates = candidatesOf(state).map(({ id }) => id);
   const term = state.terms.at(-1)?.term;
@@ -99,7 +99,7 @@ function leaderlessStep(state: ClusterState): StepDraft {
 }
 
 /** Counts the working voters, including the server itself, that it can exchange messages with. */
-export function reachOf({ nodes, network }: ClusterState, { id, configuration }: NodeView) {
+export function reachOf({ nodes, network }: RaftState, { id, configuration }: NodeView) {
   const { voters = [], outgoing = [] } = configuration ?? {};
   const isCut = (peer: number) =>
     peer !== id && network.severed.some((link) => link.includes(id) && link.includes(peer));

@@ -9,9 +9,9 @@ import type { Run } from '../../kit/play/history.ts';
 import type { Failure, Finding } from '../../kit/play/trial.ts';
 import { letterOf } from '../../kit/text/nodes.ts';
 import { ms, msText } from '../../kit/text/time.ts';
-import type { ClusterAction } from './actions.ts';
-import { type ClusterState, leadersOf } from './projection/state.ts';
-import type { ClusterScenario } from './scenario.ts';
+import type { RaftAction } from './actions.ts';
+import { leadersOf, type RaftState } from './projection/state.ts';
+import type { RaftScenario } from './scenario.ts';
 import { partsOf } from './situation.ts';
 
 /** At least ten election timeouts. */
@@ -36,8 +36,8 @@ interface Wait {
 }
 
 export function stallOf(
-  scenario: ClusterScenario,
-  { history, entries }: Run<ClusterAction, WorldEvent>,
+  scenario: RaftScenario,
+  { history, entries }: Run<RaftAction, WorldEvent>,
 ): Failure | undefined {
   if (!history.actions.every(isUnderstood)) return undefined;
   let state = scenario.initial;
@@ -66,12 +66,12 @@ export function stallOf(
 }
 
 /** A clock that jumps forward only makes a timer expire, after which the wait starts again. */
-function isUnderstood(action: ClusterAction): boolean {
+function isUnderstood(action: RaftAction): boolean {
   if (action.do === 'clock') return !action.ratePpm && (action.jumpTicks ?? 0) > 0;
   return UNDERSTOOD.test(action.do);
 }
 
-function waitOf(state: ClusterState): Wait | undefined {
+function waitOf(state: RaftState): Wait | undefined {
   const { nodes, network, operations, terms } = state;
   const up = nodes.filter(({ machine }) => machine === 'up');
   if (up.length < majority(nodes.length) || network.severed.length > 0) return undefined;

@@ -4,17 +4,17 @@
 import { type Edit, importEdited } from '../../kit/edited.ts';
 import type { clusterWorld } from '../../kit/engine.ts';
 import { resultOfRun } from '../../kit/exercise/history.ts';
-import type { ClusterAction } from './actions.ts';
-import { clusterScenario } from './scenario.ts';
+import type { RaftAction } from './actions.ts';
+import { raftScenario } from './scenario.ts';
 
 export const SERVERS = [1, 2, 3, 4, 5];
 export const serverName = (id: number): string => 'VWXYZ'.charAt(id - 1);
 
 /** Returns a function that performs actions on a new cluster, in the paper's basic Raft. */
-export async function editedCluster(edit: Edit) {
+export async function editedRaft(edit: Edit) {
   type Module = { clusterWorld: typeof clusterWorld };
   const { clusterWorld: make } = await importEdited<Module>('engine/sim/cluster-world.ts', edit);
   const raft = { preVote: false, checkQuorum: false };
-  return (seed: number, actions: readonly ClusterAction[]) =>
-    resultOfRun(clusterScenario({ id: 'what-if', seed, make, raft }), actions);
+  return (seed: number, actions: readonly RaftAction[]) =>
+    resultOfRun(raftScenario({ id: 'what-if', seed, make, raft }), actions);
 }

@@ -16,20 +16,20 @@ import {
   type WorldAction,
   type WorldEvent,
   type WorldOptions,
-  type ClusterSetup as WorldSetup,
+  type RaftSetup as WorldSetup,
 } from '../../kit/engine.ts';
 import type { Context } from '../../kit/play/scenario.ts';
 import { ms } from '../../kit/text/time.ts';
-import type { ClusterAction } from './actions.ts';
-import { type ClusterControls, producePreset } from './presets.ts';
+import type { RaftAction } from './actions.ts';
+import { producePreset, type RaftControls } from './presets.ts';
 
-export interface ClusterSetup extends WorldSetup {
+export interface RaftSetup extends WorldSetup {
   /** The nodes whose file events are traced. None by default. */
   readonly traceFiles?: NonNullable<WorldOptions['traceFiles']>;
   /** Creates a custom simulator with the same servers and clients. */
   readonly make?: (options: Parameters<typeof clusterWorld>[0]) => World;
   /** Custom actions on the real servers, which the `stage` action runs by name. */
-  readonly stages?: Readonly<Record<string, (world: ClusterWorld) => void>>;
+  readonly stages?: Readonly<Record<string, (world: RaftWorld) => void>>;
   /** Creates one observer per world, which sees every event. A violation stops the run. */
   readonly watch?: () => Watch;
 }
@@ -47,13 +47,13 @@ const TIMEOUT_JUMP_TICKS = ms(1000);
 /** The longest round of vote requests and responses, including their syncs. */
 const BALLOT_TICKS = ms(38);
 
-export class ClusterWorld implements ClusterControls {
+export class RaftWorld implements RaftControls {
   readonly simulator: World;
   readonly servers: readonly number[];
   readonly clients: readonly number[];
   readonly #roles = new Map<number, { readonly role: RaftRole; readonly term: number }>();
   readonly #trace: (event: WorldEvent) => void;
-  readonly #stages: NonNullable<ClusterSetup['stages']>;
+  readonly #stages: NonNullable<RaftSetup['stages']>;
   readonly #watch: Watch | undefined;
   #violation: Violation | undefined;
   #eventCount = 0;
@@ -66,7 +66,7 @@ export class ClusterWorld implements ClusterControls {
   #emitter = 0;
   #emitterTicks = 0;
 
-  constructor({ seed, trace, stamp }: Context<WorldEvent>, setup: ClusterSetup) {
+  constructor({ seed, trace, stamp }: Context<WorldEvent>, setup: RaftSetup) {
     this.#trace = trace;
     this.servers = serversOf(setup);
     this.clients = clientsOf(setup);
@@ -89,16 +89,16 @@ export class ClusterWorld implements ClusterControls {
     });
   }
 
-  apply(action: ClusterAction): void {
+  apply(action: RaftAction): void {
     const { forTicks = 0, events, ...plain } = action;
     this.#eventCount = 0;
     this.#eventCountMax = events ?? Number.POSITIVE_INFINITY;
     this.#stopsAtResponse = action.do === 'put' && action.stopsAtResponse === true;
-    this.#do(plain as ClusterAction);
+    this.#do(plain as RaftAction);
     if (forTicks > 0) this.run(forTicks, () => this.#hasEnded(action));
   }
 
-  #do(action: ClusterAction): void {
+  #do(action: RaftAction): void {
     switch (action.do) {
       case 'run':
         this.run(action.ticks, () => this.#hasEnded(action));
@@ -219,7 +219,7 @@ export class ClusterWorld implements ClusterControls {
     return !this.#isUp(node) || this.#raftOf(node) !== undefined;
   }
 
-  #hasEnded({ do: verb, until }: ClusterAction): boolean {
+  #hasEnded({ do: verb, until }: RaftAction): boolean {
     if (until === 'started') return this.servers.every((id) => this.#hasStarted(id));
     if (until === 'answered') return this.#callsPending <= 0;
     const awaitsResponse = (verb === 'put' || verb === 'get') && this.#callsPending > 0;

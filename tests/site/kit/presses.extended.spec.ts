@@ -100,7 +100,7 @@ test('a press gives feedback before the scripts load, and pressing Play twice pl
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const { promise: sent, resolve: send } = Promise.withResolvers<void>();
-  await page.route('**/ClusterFigure.*.js', async (route) => {
+  await page.route('**/RaftFigure.*.js', async (route) => {
     await sent;
     await route.continue();
   });

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { resultOfRun } from '../../../src/kit/exercise/history.ts';
 import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
-import type { ClusterAction } from '../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../src/systems/raft/actions.ts';
 import { appliedKeysOn, noteOf } from '../../../src/systems/raft/draw/logs/layout.ts';
 import {
   HEAD_ROWS,
@@ -14,9 +14,8 @@ import {
 import { crash, request, restart, WAIT } from '../../../src/systems/raft/moves.ts';
 
 const five = clusterOfSize(5);
-const resultAfter = (...actions: ClusterAction[]) =>
-  resultOfRun(five, [...five.script, ...actions]);
-const after = (...actions: ClusterAction[]) => resultAfter(...actions).state;
+const resultAfter = (...actions: RaftAction[]) => resultOfRun(five, [...five.script, ...actions]);
+const after = (...actions: RaftAction[]) => resultAfter(...actions).state;
 const PUT = { ...request(1, 'a', '1'), forTicks: 20_000 };
 
 test.each([
@@ -38,7 +37,7 @@ test.each([
 });
 
 test('a request is unanswered once its server has crashed or been deposed', () => {
-  const cutOff: ClusterAction[] = [{ do: 'isolate', node: 1 }, PUT];
+  const cutOff: RaftAction[] = [{ do: 'isolate', node: 1 }, PUT];
   expect(isUnanswered(after(...cutOff))).toBe(false);
   expect(isUnanswered(after(...cutOff, crash(1)))).toBe(true);
   expect(isUnanswered(after(...cutOff, WAIT, { do: 'heal' }, WAIT))).toBe(true);
@@ -58,7 +57,7 @@ test('a leader refuses a pre-vote as the leader', () => {
 });
 
 test('a server lists its applied keys, with the one that was used last first', () => {
-  const listAfter = (...actions: ClusterAction[]) => {
+  const listAfter = (...actions: RaftAction[]) => {
     const state = after(...actions);
     return appliedKeysOn(state, state.nodes[4]!).map((one) =>
       typeof one === 'string' ? one : one.key + one.value,

@@ -3,15 +3,15 @@
 import { Random } from '../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../src/kit/exercise/history.ts';
 import { suggest } from '../../../src/labs/world/suggestion.ts';
-import type { ClusterAction } from '../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../src/systems/raft/actions.ts';
 import { crash, moveServer, requestIn, restart, WAIT } from '../../../src/systems/raft/moves.ts';
-import type { ClusterScenario } from '../../../src/systems/raft/scenario.ts';
+import type { RaftScenario } from '../../../src/systems/raft/scenario.ts';
 
 const PRESSES_MAX = 30;
 const TEXTS = ['a', 'Zoë', '', '"q" = 1', '東京', 'a long text of 32 characters....'];
 
 /** Follows the suggested button to the end of its lesson. */
-export function lessonOf(scenario: ClusterScenario, start = scenario.script) {
+export function lessonOf(scenario: RaftScenario, start = scenario.script) {
   const actions = [...start];
   const labels: string[] = [];
   while (labels.length < PRESSES_MAX) {
@@ -24,14 +24,14 @@ export function lessonOf(scenario: ClusterScenario, start = scenario.script) {
   throw new Error(`the lesson does not end: ${labels.join(', ')}`);
 }
 
-export function randomActions(scenario: ClusterScenario, seed: number, count: number) {
+export function randomActions(scenario: RaftScenario, seed: number, count: number) {
   const random = new Random(seed);
   const actions = [...scenario.script];
   while (actions.length < count) {
     const { state } = resultOfRun(scenario, [...actions]);
     const { id, machine } = random.pick(state.nodes);
     const via = state.nodes.find(({ role }) => role === 'leader')?.id ?? id;
-    const action = random.pick<ClusterAction>([
+    const action = random.pick<RaftAction>([
       machine === 'down' ? restart(id) : crash(id),
       moveServer(state, random.pick([id, via])),
       { do: 'heal' },

@@ -6,7 +6,7 @@ import { resultOfRun } from '../../../src/kit/exercise/history.ts';
 import { checkRun } from '../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
-import type { ClusterAction } from '../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../src/systems/raft/actions.ts';
 import {
   appliedOn,
   noteOf,
@@ -27,8 +27,7 @@ import { sentencesOf } from '../chapters/distribution/cluster-sentences.ts';
 import { lessonOf, randomActions } from './world-histories.ts';
 
 const five = clusterOfSize(5);
-const after = (...actions: ClusterAction[]) =>
-  resultOfRun(five, [...five.script, ...actions]).state;
+const after = (...actions: RaftAction[]) => resultOfRun(five, [...five.script, ...actions]).state;
 const seeds = (length: number) => Array.from({ length }, (_, at) => at + 1);
 
 describe('the suggested button', () => {
@@ -164,7 +163,7 @@ test('a server shows its last applied write while another key is on its way', ()
 });
 
 test('a new run has no pre-votes, and a history without the switch still has them', () => {
-  const hasPreVote = (actions: readonly ClusterAction[]) =>
+  const hasPreVote = (actions: readonly RaftAction[]) =>
     resultOfRun(five, [...actions, crash(1), WAIT]).entries.some(
       ({ event }) => event.type === 'raft.role' && event.role === 'pre-candidate',
     );
@@ -173,7 +172,7 @@ test('a new run has no pre-votes, and a history without the switch still has the
 });
 
 test('a follower’s timeout deposes the leader only in basic Raft', () => {
-  const first: ClusterAction = { do: 'timeout', node: 2 };
+  const first: RaftAction = { do: 'timeout', node: 2 };
   const state = after(first, { do: 'basic', isOn: false }, { do: 'timeout', node: 3 });
   for (const one of [after(first), state])
     expect(leadersOf(one)).toMatchObject([{ id: 2, term: 2 }]);

@@ -7,7 +7,7 @@ import { captionText } from '../../../src/kit/text/caption.ts';
 import { fieldsOf } from '../../../src/labs/world/messages.ts';
 import { RaftPlayer } from '../../../src/labs/world/player.svelte.ts';
 import { clusterOfSize, SLOWDOWN } from '../../../src/labs/world/scenario.ts';
-import type { ClusterAction } from '../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../src/systems/raft/actions.ts';
 import { crash, request, requestIn, restart, WAIT } from '../../../src/systems/raft/moves.ts';
 import { leadersOf } from '../../../src/systems/raft/projection/state.ts';
 
@@ -41,7 +41,7 @@ test('a link sets the reader’s run aside, unless it is a link to that run', as
   const [player, sender] = [new RaftPlayer(five), new RaftPlayer(five)];
   player.keepsBranches = true;
   const { do: verb, ...fields } = request(1, 'okapi', 'red');
-  player.act({ ...fields, do: verb } as ClusterAction); // a link reorders the fields
+  player.act({ ...fields, do: verb } as RaftAction); // a link reorders the fields
   const own = player.hash;
   await player.open(player.share(five.id));
   expect(player.branches.list).toHaveLength(1);
@@ -225,20 +225,20 @@ test('a pause during a step keeps its phrase', () => {
   expect(captionText(player.caption)).toBe('The client sends its put to A');
 });
 
-function playerAfter(...actions: ClusterAction[]): RaftPlayer {
+function playerAfter(...actions: RaftAction[]): RaftPlayer {
   const player = new RaftPlayer(five);
   for (const action of actions) finish(player, action);
   return player;
 }
 
-function finish(player: RaftPlayer, action: ClusterAction): void {
+function finish(player: RaftPlayer, action: RaftAction): void {
   player.act(action);
   player.seek(player.length);
 }
 
-const split = (...groups: number[][]): ClusterAction => ({ do: 'partition', groups });
+const split = (...groups: number[][]): RaftAction => ({ do: 'partition', groups });
 
-test.each<[string, ClusterAction[], ClusterAction]>([
+test.each<[string, RaftAction[], RaftAction]>([
   ['a restart', [3, 4, 5].map(crash), restart(3)],
   ['a healed network', [split([1], [2, 3, 4, 5])], { do: 'heal' }],
   ['a server that changes sides', [split([1, 2], [3, 4, 5])], split([1, 2, 3], [4, 5])],

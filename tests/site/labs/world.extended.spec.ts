@@ -7,7 +7,7 @@ import { EVENTS_MAX, run, scriptOf } from '../../../src/kit/play/history.ts';
 import { encodeLink } from '../../../src/kit/play/link.ts';
 import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
 import { swarmOf } from '../../../src/labs/world/swarm.ts';
-import type { ClusterAction } from '../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../src/systems/raft/actions.ts';
 import { crash, request } from '../../../src/systems/raft/moves.ts';
 import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import {
@@ -184,7 +184,7 @@ test('the suggested button stops the clock, so that its lesson waits for the rea
 });
 
 /** Opens the lab at the end of these actions. */
-async function openAfter(page: Page, actions: ClusterAction[], servers = 5): Promise<Locator> {
+async function openAfter(page: Page, actions: RaftAction[], servers = 5): Promise<Locator> {
   const scenario = clusterOfSize(servers);
   const history = { ...scriptOf(scenario), actions: [...scenario.script, ...actions] };
   await page.goto(PAGE + encodeLink(scenario.id, { history, cursor: EVENTS_MAX }));

@@ -7,13 +7,13 @@ import { run, scriptOf } from '../../../src/kit/play/history.ts';
 import { Narration } from '../../../src/kit/play/narration.ts';
 import { outliveLeader, replicateWrite } from '../../../src/site/tour/cluster-scenes.ts';
 import { DEFAULT_WRITE, type Scene } from '../../../src/site/tour/scene.ts';
-import type { ClusterState } from '../../../src/systems/raft/projection/state.ts';
+import type { RaftState } from '../../../src/systems/raft/projection/state.ts';
 
 // Node cannot load a component.
 vi.mock('../../../src/systems/raft/draw/logs/LogMap.svelte', () => ({ default: {} }));
 
 /** Makes every press, and returns a function that finds the state at which a phrase appears. */
-function play({ player: { scenario }, presses }: Scene): (phrase: string) => ClusterState {
+function play({ player: { scenario }, presses }: Scene): (phrase: string) => RaftState {
   const pressed = presses.flatMap(({ actionsOf }) => actionsOf(DEFAULT_WRITE));
   const actions = [...scenario.script, ...pressed];
   const result = run(scenario, { ...scriptOf(scenario), actions });
@@ -22,12 +22,12 @@ function play({ player: { scenario }, presses }: Scene): (phrase: string) => Clu
   const narration = new Narration(scenario, result, (cursor) => fold.at(cursor));
   const steps = [...actions.keys()].flatMap((action) => narration.stepsOf(action));
   return (phrase) =>
-    fold.at(narration.startOf(steps.find((step) => step.phrase === phrase)!)) as ClusterState;
+    fold.at(narration.startOf(steps.find((step) => step.phrase === phrase)!)) as RaftState;
 }
 
 test('three servers have the write before the leader responds', () => {
   const stateUnder = play(replicateWrite(DEFAULT_WRITE));
-  const copiesIn = ({ nodes }: ClusterState) =>
+  const copiesIn = ({ nodes }: RaftState) =>
     nodes.filter(({ log }) => log.entries[1]?.persisted).length;
   expect(copiesIn(stateUnder('B and C store copies, and confirm'))).toBe(0);
   const responding = stateUnder('With three copies, the leader responds');

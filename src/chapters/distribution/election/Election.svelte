@@ -7,7 +7,7 @@ await prepare(election);
 </script>
 
 <script lang="ts">
-import ClusterFigure from '../../../systems/raft/draw/RaftFigure.svelte';
+import RaftFigure from '../../../systems/raft/draw/RaftFigure.svelte';
 import ServerMenu from '../../../systems/raft/draw/ServerMenu.svelte';
 import { ElectionPlayer } from './player.svelte.ts';
 import { buttonsOf, serverButtons } from './story.ts';
@@ -16,7 +16,7 @@ import VoteScene from './VoteScene.svelte';
 const player = new ElectionPlayer(election);
 </script>
 
-<ClusterFigure
+<RaftFigure
   scenario={election}
   {player}
   openingLabel="Votes"
@@ -32,4 +32,4 @@ const player = new ElectionPlayer(election);
       {/snippet}
     </ServerMenu>
   {/snippet}
-</ClusterFigure>
+</RaftFigure>

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: cause three split votes in a row by changing only the timing.
 import type { Snippet } from 'svelte';
-import ClusterExercise from '../../../systems/raft/draw/RaftExercise.svelte';
+import RaftExercise from '../../../systems/raft/draw/RaftExercise.svelte';
 import { SOLUTION, splitsThrice } from './check.ts';
 import { threeSplits } from './scenario.ts';
 import VoteScene from './VoteScene.svelte';
@@ -9,7 +9,7 @@ import VoteScene from './VoteScene.svelte';
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<ClusterExercise
+<RaftExercise
   id="election/three-splits"
   {label}
   title="Three terms without a leader"
@@ -30,4 +30,4 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   {children}
 >
   {#snippet opening({ state, nowTicks })}<VoteScene {state} {nowTicks} hasTape />{/snippet}
-</ClusterExercise>
+</RaftExercise>

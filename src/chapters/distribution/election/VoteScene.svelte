@@ -11,13 +11,13 @@ import Tally from '../../../systems/raft/draw/Tally.svelte';
 import TermTape from '../../../systems/raft/draw/TermTape.svelte';
 import { type Labeler, labeledView } from '../../../systems/raft/draw/view.ts';
 import type { NodeView } from '../../../systems/raft/projection/node.ts';
-import { type ClusterState, leadersOf } from '../../../systems/raft/projection/state.ts';
+import { leadersOf, type RaftState } from '../../../systems/raft/projection/state.ts';
 import { voteLabel } from '../../../systems/raft/scene.ts';
 import { candidatesOf } from '../../../systems/raft/situation.ts';
 import { statusOf, votersOf } from './story.ts';
 
 interface Props {
-  state: ClusterState;
+  state: RaftState;
   nowTicks: number;
   /** Shows the outcomes of the latest terms instead of the count. */
   hasTape?: boolean;

@@ -2,14 +2,14 @@
 
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
 import { isSplit, type TermView } from '../../../systems/raft/projection/terms.ts';
-import type { ClusterResult } from '../../../systems/raft/scenario.ts';
+import type { RaftResult } from '../../../systems/raft/scenario.ts';
 import { latency, threeSplits } from './scenario.ts';
 
 const SPLITS_WANTED = 3;
 
-export function splitsThrice({ state }: ClusterResult): Verdict {
+export function splitsThrice({ state }: RaftResult): Verdict {
   const run = longestRun(state.terms);
   if (run >= SPLITS_WANTED) return correct(`${run} consecutive terms ended without a leader.`);
   const most =
@@ -28,7 +28,7 @@ export function longestRun(terms: readonly TermView[]): number {
   return longest;
 }
 
-export const SOLUTION: readonly ClusterAction[] = [
+export const SOLUTION: readonly RaftAction[] = [
   ...threeSplits.script,
   latency(150, 300),
   { do: 'run', ticks: 2_000_000 },

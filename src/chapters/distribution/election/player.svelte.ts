@@ -13,18 +13,18 @@ import type { Step } from '../../../kit/play/steps.ts';
 import { captionOf } from '../../../kit/text/caption.ts';
 import { grouped } from '../../../kit/text/format.ts';
 import { ms } from '../../../kit/text/time.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
 import { Clock } from '../../../systems/raft/clock.svelte.ts';
 import { actionsUntil, idleTicksOf } from '../../../systems/raft/idle.ts';
-import { type ClusterState, leadersOf } from '../../../systems/raft/projection/state.ts';
-import type { ClusterWorld } from '../../../systems/raft/world.ts';
+import { leadersOf, type RaftState } from '../../../systems/raft/projection/state.ts';
+import type { RaftWorld } from '../../../systems/raft/world.ts';
 import { resultOf, ticksPerMsIn } from './story.ts';
 
 /** Leaves room for the events of any action, so that no run stops in the middle of one. */
 const CURSOR_MAX = EVENTS_MAX - 2000;
 const FULL = fullCaption(`${grouped(EVENTS_MAX)} events`, 'raft');
 
-export class ElectionPlayer extends Player<ClusterWorld, ClusterAction, ClusterState, WorldEvent> {
+export class ElectionPlayer extends Player<RaftWorld, RaftAction, RaftState, WorldEvent> {
   readonly #clock = new Clock(this, (state) => captionOf(resultOf(state).caption));
 
   override get isPlayingPress(): boolean {
@@ -61,7 +61,7 @@ export class ElectionPlayer extends Player<ClusterWorld, ClusterAction, ClusterS
     const isRewinding = this.isScrubbing && idleTicksOf(this.run.history.actions.at(-1));
     if (isRewinding && !this.step && !this.isAtPrompt) this.#clock.remarkOn(undefined);
   }
-  override act(action: ClusterAction): Promise<void> | void {
+  override act(action: RaftAction): Promise<void> | void {
     if (this.cursor >= CURSOR_MAX) return this.notify(FULL);
     if (this.#isOnClock) this.amend(actionsUntil(this.run, this.cursor, this.nowTicks));
     return super.act(action);

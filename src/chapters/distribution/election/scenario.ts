@@ -3,30 +3,30 @@
 import { unnamed } from '../../../kit/play/steps.ts';
 import { letterOf } from '../../../kit/text/nodes.ts';
 import { ms } from '../../../kit/text/time.ts';
-import { buttonOf, type ClusterAction } from '../../../systems/raft/actions.ts';
+import { buttonOf, type RaftAction } from '../../../systems/raft/actions.ts';
 import { narratePair } from '../../../systems/raft/narrate-pair.ts';
 import { type PairScenario, pairScenario } from '../../../systems/raft/pair.ts';
 import { withPhrases } from '../../../systems/raft/phrases.ts';
 import { leadersOf } from '../../../systems/raft/projection/state.ts';
-import { type ClusterScenario, clusterScenario } from '../../../systems/raft/scenario.ts';
+import { type RaftScenario, raftScenario } from '../../../systems/raft/scenario.ts';
 import { narrate, stepsOf } from './story.ts';
 
 /** The leader of the first term with this seed. A test verifies it. */
 export const FIRST_LEADER = 4;
 
-export const ELECT: ClusterAction = { do: 'run', ticks: ms(420) };
-export const CRASH: ClusterAction = { do: 'crash', node: FIRST_LEADER, forTicks: ms(600) };
+export const ELECT: RaftAction = { do: 'run', ticks: ms(420) };
+export const CRASH: RaftAction = { do: 'crash', node: FIRST_LEADER, forTicks: ms(600) };
 /** Ends after the majority has elected a leader, and before the old leader steps down. */
-export const PARTITION: ClusterAction = { do: 'isolate', node: FIRST_LEADER, forTicks: ms(200) };
-export const SPLIT: ClusterAction = { do: 'tell', state: 'split vote' };
-export const HEAL: ClusterAction = { do: 'heal', forTicks: ms(100) };
-export const WAIT: ClusterAction = { do: 'run', ticks: ms(300) };
+export const PARTITION: RaftAction = { do: 'isolate', node: FIRST_LEADER, forTicks: ms(200) };
+export const SPLIT: RaftAction = { do: 'tell', state: 'split vote' };
+export const HEAL: RaftAction = { do: 'heal', forTicks: ms(100) };
+export const WAIT: RaftAction = { do: 'run', ticks: ms(300) };
 
 /**
  * An election, a leader crash, and a second election. Each election has a single candidate and no
  * pre-vote, so that the first figure shows only the three rules in the text.
  */
-export const election = clusterScenario({
+export const election = raftScenario({
   id: 'election',
   seed: 13,
   clients: 0,
@@ -47,7 +47,7 @@ export const election = clusterScenario({
 });
 
 /** All servers have exactly the same election timeout. */
-export const equalTimeouts = clusterScenario({
+export const equalTimeouts = raftScenario({
   id: 'equal-timeouts',
   seed: 2,
   clients: 0,
@@ -63,9 +63,9 @@ export const equalTimeouts = clusterScenario({
   buttons: ['run'],
 });
 
-export const SETTLE: ClusterAction = { do: 'run', ticks: ms(500) };
-export const ISOLATE_B: ClusterAction = { do: 'isolate', node: 2, forTicks: ms(1500) };
-export const REJOIN: ClusterAction = { do: 'heal', forTicks: ms(700) };
+export const SETTLE: RaftAction = { do: 'run', ticks: ms(500) };
+export const ISOLATE_B: RaftAction = { do: 'isolate', node: 2, forTicks: ms(1500) };
+export const REJOIN: RaftAction = { do: 'heal', forTicks: ms(700) };
 
 export const PRE_VOTE_NAMES = ['without pre-vote', 'with pre-vote'] as const;
 
@@ -106,14 +106,14 @@ const MESSAGE_MS = [
   [150, 300],
 ] as const;
 
-export const latency = (fromMs: number, toMs: number): ClusterAction => ({
+export const latency = (fromMs: number, toMs: number): RaftAction => ({
   do: 'network',
   options: { latency: [[1, ms(fromMs), ms(toMs)]] },
 });
 
 /** The split-vote exercise, in which the reader controls only the timing. */
-export const threeSplits: ClusterScenario = {
-  ...clusterScenario({
+export const threeSplits: RaftScenario = {
+  ...raftScenario({
     id: 'three-splits',
     seed: 5,
     clients: 0,

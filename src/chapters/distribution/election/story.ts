@@ -5,12 +5,12 @@ import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/text/format.ts';
 import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
 import { ms, msText } from '../../../kit/text/time.ts';
-import { type ClusterAction, isAtOnce } from '../../../systems/raft/actions.ts';
+import { isAtOnce, type RaftAction } from '../../../systems/raft/actions.ts';
 import { withEnding } from '../../../systems/raft/ending.ts';
 import { linkMove } from '../../../systems/raft/moves.ts';
-import { type ClusterPassage, eventSteps } from '../../../systems/raft/narrate.ts';
+import { eventSteps, type RaftPassage } from '../../../systems/raft/narrate.ts';
 import type { NodeView } from '../../../systems/raft/projection/node.ts';
-import { type ClusterState, leadersOf, nodeOf } from '../../../systems/raft/projection/state.ts';
+import { leadersOf, nodeOf, type RaftState } from '../../../systems/raft/projection/state.ts';
 import { restartButton } from '../../../systems/raft/scene.ts';
 import { candidatesOf, partsOf, reachOf, troubleOf } from '../../../systems/raft/situation.ts';
 
@@ -20,12 +20,12 @@ const ELECTING =
   'There is no leader. A server that times out starts a new term, and needs 3 of the 5 votes to win.';
 
 /** The clock slows down for messages, which take a twentieth of a timeout. */
-export function ticksPerMsIn({ network }: ClusterState): number {
+export function ticksPerMsIn({ network }: RaftState): number {
   const flying = network.messages.filter(({ fate }) => fate === 'flying');
   return ms(1) / (flying.some(({ kind, isReply }) => kind === 'election' || !isReply) ? 100 : 15);
 }
 
-export function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
+export function buttonsOf(state: RaftState): ActionButton<RaftAction>[] {
   const [leader] = leadersOf(state);
   return [
     {
@@ -41,7 +41,7 @@ export function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
 }
 
 /** Returns the actions on one server. */
-export function serverButtons(state: ClusterState, node: number): ActionButton<ClusterAction>[] {
+export function serverButtons(state: RaftState, node: number): ActionButton<RaftAction>[] {
   const name = letterOf(node);
   const { label, action, isCutOff } = linkMove(state, node);
   const isDown = nodeOf(state, node)?.machine === 'down';
@@ -62,13 +62,13 @@ export function serverButtons(state: ClusterState, node: number): ActionButton<C
 }
 
 /** Lists the servers whose votes a candidate has counted in its term. */
-export function votersOf({ terms }: ClusterState, { id, term }: NodeView): number[] {
+export function votersOf({ terms }: RaftState, { id, term }: NodeView): number[] {
   const votes = terms.find((one) => one.term === term)?.votes ?? [];
   return votes.filter(([, candidate]) => candidate === id).map(([voter]) => voter);
 }
 
 /** Returns the words inside a server. A vote is only "sent" until its candidate has counted it. */
-export function statusOf(state: ClusterState, node: NodeView): string {
+export function statusOf(state: RaftState, node: NodeView): string {
   const { id, machine, role, term, vote, votePersisted, votes, leader } = node;
   if (machine === 'down' || machine === 'off') return machine;
   if (role === 'candidate' && candidatesOf(state).length > 1) return `has ${plural(votes, 'vote')}`;
@@ -79,7 +79,7 @@ export function statusOf(state: ClusterState, node: NodeView): string {
 }
 
 /** The immediate effect of a press is never a detail, because it is the clock's first caption. */
-export function narrate(passage: ClusterPassage): StepDrafts {
+export function narrate(passage: RaftPassage): StepDrafts {
   const drafts = stepsOf(passage);
   const isEffect = (step: StepDraft) => isAtOnce(passage.action) && step.at === drafts[0]?.at;
   return withEnding(passage, drafts).map((step) =>
@@ -87,7 +87,7 @@ export function narrate(passage: ClusterPassage): StepDrafts {
   );
 }
 
-export function stepsOf(passage: ClusterPassage): StepDraft[] {
+export function stepsOf(passage: RaftPassage): StepDraft[] {
   const { action, after } = passage;
   const steps = electionSteps(passage) ?? eventSteps(passage);
   const result = { ...resultOf(after), isFiller: action.do === 'run' && steps.length === 0 };
@@ -110,7 +110,7 @@ export function stepsOf(passage: ClusterPassage): StepDraft[] {
 }
 
 /** Describes any state, in a sentence that stays the same until the situation changes. */
-export function resultOf(state: ClusterState): StepDraft {
+export function resultOf(state: RaftState): StepDraft {
   const trouble = troubleOf(state);
   if (trouble)
     return { ...trouble, name: 'Result', caption: leaderlessText(state) ?? trouble.caption };
@@ -132,7 +132,7 @@ export function resultOf(state: ClusterState): StepDraft {
 }
 
 /** Explains why there is no leader. It names no candidate, because candidates change too quickly. */
-function leaderlessText(state: ClusterState): string | undefined {
+function leaderlessText(state: RaftState): string | undefined {
   if (state.violation || leadersOf(state).length > 0) return undefined;
   const running = state.nodes.filter(({ machine }) => machine === 'up');
   const most = Math.max(0, ...running.map((node) => reachOf(state, node).reached));
@@ -142,7 +142,7 @@ function leaderlessText(state: ClusterState): string | undefined {
 }
 
 /** Describes a split vote, once every running server has voted and no candidate can win. */
-function splitText(state: ClusterState): string | undefined {
+function splitText(state: RaftState): string | undefined {
   const candidates = candidatesOf(state).filter((one) => reachOf(state, one).hasQuorum);
   const term = candidates[0]?.term;
   const voters = state.nodes.filter(({ machine }) => machine !== 'down');
@@ -156,7 +156,7 @@ function splitText(state: ClusterState): string | undefined {
 }
 
 /** Narrates the first election or a failover, if it took only one candidate and one term. */
-function electionSteps(passage: ClusterPassage): StepDraft[] | undefined {
+function electionSteps(passage: RaftPassage): StepDraft[] | undefined {
   const crash = passage.find('node.crash');
   const [ran, rival] = passage.all('raft.role').filter(({ event }) => event.role === 'candidate');
   const won = passage.find('raft.role', ({ event }) => event.role === 'leader');

@@ -2,27 +2,27 @@
 
 import { FIRST_CLIENT, type Random } from '../../../kit/engine.ts';
 import { ms } from '../../../kit/text/time.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
-import { type ClusterTrial, clusterFailure } from '../../../systems/raft/failure.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
+import { type RaftTrial, raftFailure } from '../../../systems/raft/failure.ts';
 import { randomFault } from '../../../systems/raft/random-faults.ts';
-import { clusterScenario } from '../../../systems/raft/scenario.ts';
+import { raftScenario } from '../../../systems/raft/scenario.ts';
 import { LEADERLESS_TICKS_MAX } from '../../../systems/raft/stall.ts';
 import { election, latency } from './scenario.ts';
 
 /** Writes make the logs differ. Without CheckQuorum, `decideVote` sees every request. */
-const withWrites = clusterScenario({
+const withWrites = raftScenario({
   id: 'election-with-writes',
   raft: { preVote: false, checkQuorum: false },
 });
 /** Only a pre-vote reaches `decideVote` with a later term than the voter's. */
-const withPreVote = clusterScenario({ id: 'election-with-pre-vote', clients: 0 });
+const withPreVote = raftScenario({ id: 'election-with-pre-vote', clients: 0 });
 
 const [A, B, C, D, E] = [1, 2, 3, 4, 5];
 /** Long enough for the first election. */
 const START = { do: 'run', ticks: ms(300) } as const;
 
 /** A server misses the first entry, and returns with a high term. */
-const absence = (node: number): ClusterAction[] => [
+const absence = (node: number): RaftAction[] => [
   { do: 'isolate', node, forTicks: ms(500) },
   { do: 'heal', forTicks: ms(600) },
 ];
@@ -32,11 +32,11 @@ const HEAL = { do: 'heal', forTicks: ms(80) } as const;
 const UNTIL_STALLED = LEADERLESS_TICKS_MAX + ms(300);
 
 /** Makes a server's election timer expire. */
-function timeOut(node: number, forTicks = ms(70)): ClusterAction {
+function timeOut(node: number, forTicks = ms(70)): RaftAction {
   return { do: 'clock', node, jumpTicks: ms(300), forTicks };
 }
 
-function staged(...actions: ClusterAction[]) {
+function staged(...actions: RaftAction[]) {
   return { scenario: withWrites.id, seed: 1, actions: [{ ...START, ticks: ms(50) }, ...actions] };
 }
 
@@ -94,11 +94,11 @@ const FIRST_TRIED = [
   staged({ do: 'network', options: { duplicatePpm: 1_000_000 } }, timeOut(A)),
 ];
 
-function failover(node: number): ClusterAction[] {
+function failover(node: number): RaftAction[] {
   return [START, { do: 'crash', node, forTicks: UNTIL_STALLED }];
 }
 
-export const trial: ClusterTrial = {
+export const trial: RaftTrial = {
   scenario: election,
   variants: [withWrites, withPreVote],
   editable: { path: 'engine/raft/candidate.ts', symbol: 'decideVote' },
@@ -109,10 +109,10 @@ export const trial: ClusterTrial = {
   checks: 'Raft’s invariants, such as one leader per term, and that a leader is elected',
   candidate: (attempt, random) =>
     FIRST_TRIED[attempt] ?? { seed: attempt, actions: randomActions(attempt, random) },
-  check: (run) => clusterFailure(election, run),
+  check: (run) => raftFailure(election, run),
 };
 
-function randomActions(attempt: number, random: Random): ClusterAction[] {
+function randomActions(attempt: number, random: Random): RaftAction[] {
   const node = random.between(1, 5);
   const faults = () => Array.from({ length: random.between(3, 10) }, () => randomFault(random));
   if (attempt % 8 === 0) return failover(node);

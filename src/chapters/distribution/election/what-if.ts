@@ -2,13 +2,13 @@
 
 import { recorded } from '../../../kit/recorded.ts';
 import { ms } from '../../../kit/text/time.ts';
-import { editedCluster, SERVERS } from '../../../systems/raft/what-if.ts';
+import { editedRaft, SERVERS } from '../../../systems/raft/what-if.ts';
 
 export const SIDES = [SERVERS.slice(0, 2), SERVERS.slice(2)];
 
 /** Returns the votes of the first term, and every server that wins a term within three seconds. */
 export async function elect(needed: number, seed = 13) {
-  const run = await editedCluster({
+  const run = await editedRaft({
     file: 'engine/raft/configuration.ts',
     find: 'return Math.floor(count / 2) + 1;',
     replace: `return ${needed};`,

@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: get a stale read from a cluster that uses lease reads.
 import type { Snippet } from 'svelte';
-import ClusterExercise from '../../../systems/raft/draw/RaftExercise.svelte';
+import RaftExercise from '../../../systems/raft/draw/RaftExercise.svelte';
 import { breaksLease, SOLUTION } from './check.ts';
 import { breakLease } from './lease-scenario.ts';
 import ReadScene from './ReadScene.svelte';
@@ -11,7 +11,7 @@ import { judge } from './verdict.ts';
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<ClusterExercise
+<RaftExercise
   id="linearizability/break-a-lease"
   {label}
   title="Break a lease"
@@ -37,7 +37,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       <VerdictStamp verdict={judge(entries.slice(0, cursor)).verdict} />
     </div>
   {/snippet}
-</ClusterExercise>
+</RaftExercise>
 
 <style>
 .lease {

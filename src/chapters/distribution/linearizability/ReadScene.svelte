@@ -4,10 +4,10 @@ import RaftCluster from '../../../systems/raft/draw/RaftCluster.svelte';
 import type { RaftLayout } from '../../../systems/raft/draw/raft-layout.ts';
 import { labeledView } from '../../../systems/raft/draw/view.ts';
 import { isStale } from '../../../systems/raft/narrate-pair.ts';
-import { type ClusterState, nodeOf } from '../../../systems/raft/projection/state.ts';
+import { nodeOf, type RaftState } from '../../../systems/raft/projection/state.ts';
 
 interface Props {
-  state: ClusterState;
+  state: RaftState;
   nowTicks: number;
   partPrefix?: string;
 }

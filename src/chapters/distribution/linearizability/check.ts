@@ -3,13 +3,13 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { letterOf } from '../../../kit/text/nodes.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
-import type { ClusterState } from '../../../systems/raft/projection/state.ts';
-import type { ClusterResult } from '../../../systems/raft/scenario.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
+import type { RaftState } from '../../../systems/raft/projection/state.ts';
+import type { RaftResult } from '../../../systems/raft/scenario.ts';
 import { breakLease, SLOW_PPM } from './lease-scenario.ts';
 import { inMs, judge } from './verdict.ts';
 
-export function breaksLease({ entries, state }: ClusterResult): Verdict {
+export function breaksLease({ entries, state }: RaftResult): Verdict {
   const { verdict, operations } = judge(entries);
   if (verdict.verdict === 'not linearizable')
     return correct(`Not linearizable: ${inMs(verdict.contradiction.reason)}`);
@@ -19,7 +19,7 @@ export function breaksLease({ entries, state }: ClusterResult): Verdict {
 }
 
 /** Explains what is still missing for a stale read. */
-function why({ nodes, operations, terms }: ClusterState): string {
+function why({ nodes, operations, terms }: RaftState): string {
   const leaders = nodes.filter(({ role }) => role === 'leader');
   const done = operations.filter(({ outcome }) => outcome === 'ok');
   const writes = done.filter(({ call }) => call === 'put');
@@ -40,7 +40,7 @@ function why({ nodes, operations, terms }: ClusterState): string {
 export const EXERCISE_LEADER = 2;
 
 /** Slows the leader's clock first, while the cluster is still healthy. */
-export const SOLUTION: readonly ClusterAction[] = [
+export const SOLUTION: readonly RaftAction[] = [
   ...breakLease.script,
   { do: 'clock', node: EXERCISE_LEADER, ratePpm: SLOW_PPM },
   { do: 'isolate', node: EXERCISE_LEADER, forTicks: 450_000 },

@@ -10,12 +10,12 @@ import type { Recorded, WorldEvent } from '../../../kit/engine.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
 import { letterOf } from '../../../kit/text/nodes.ts';
 import { ms } from '../../../kit/text/time.ts';
-import { buttonOf, type ClusterAction, clusterLabel } from '../../../systems/raft/actions.ts';
+import { buttonOf, type RaftAction, raftLabel } from '../../../systems/raft/actions.ts';
 import { narratePair } from '../../../systems/raft/narrate-pair.ts';
 import { type PairScenario, pairScenario } from '../../../systems/raft/pair.ts';
 import { withPhrases } from '../../../systems/raft/phrases.ts';
-import { type ClusterState, leadersOf } from '../../../systems/raft/projection/state.ts';
-import { type ClusterScenario, clusterScenario } from '../../../systems/raft/scenario.ts';
+import { leadersOf, type RaftState } from '../../../systems/raft/projection/state.ts';
+import { type RaftScenario, raftScenario } from '../../../systems/raft/scenario.ts';
 
 const K = 100;
 const M = 101;
@@ -28,17 +28,17 @@ const SEED = 26;
 const setup = { servers: 3, clients: 2, clientTimeoutTicks: ms(120) } as const;
 
 /** Elects a leader, writes a value, and lets both clients find the leader. */
-export const BEGUN: readonly ClusterAction[] = [
+export const BEGUN: readonly RaftAction[] = [
   { do: 'run', ticks: ms(500) },
   { do: 'put', client: K, key: 'x', value: '1', forTicks: ms(100) },
   { do: 'get', client: M, key: 'x', forTicks: ms(100) },
 ];
 
-const slowClock = (node: number): ClusterAction => ({ do: 'clock', node, ratePpm: SLOW_PPM });
-const isolate = (node: number): ClusterAction => ({ do: 'isolate', node, forTicks: ms(450) });
-const HEAL: ClusterAction = { do: 'heal', forTicks: ms(450) };
-const WRITE: ClusterAction = { do: 'put', client: K, key: 'x', value: '2', forTicks: ms(350) };
-export const READ: ClusterAction = { do: 'get', client: M, key: 'x', forTicks: ms(500) };
+const slowClock = (node: number): RaftAction => ({ do: 'clock', node, ratePpm: SLOW_PPM });
+const isolate = (node: number): RaftAction => ({ do: 'isolate', node, forTicks: ms(450) });
+const HEAL: RaftAction = { do: 'heal', forTicks: ms(450) };
+const WRITE: RaftAction = { do: 'put', client: K, key: 'x', value: '2', forTicks: ms(350) };
+export const READ: RaftAction = { do: 'get', client: M, key: 'x', forTicks: ms(500) };
 
 /** The leader is partitioned, and its successor commits a write. */
 export const RIGHT_CLOCKS = [...BEGUN, isolate(LEADER), WRITE];
@@ -90,8 +90,8 @@ function phraseBefore(at: unknown): string | undefined {
   return event.lease ? 'The read travels to the leader' : 'ReadIndex asks a majority first';
 }
 
-export const breakLease: ClusterScenario = {
-  ...clusterScenario({
+export const breakLease: RaftScenario = {
+  ...raftScenario({
     id: 'break-a-lease',
     setupCount: 3,
     seed: SEED + 1,
@@ -107,7 +107,7 @@ export const breakLease: ClusterScenario = {
 };
 
 /** The faults apply to the oldest leader, which is the one that may serve a stale read. */
-function exerciseButtons(state: ClusterState): ActionButton<ClusterAction>[] {
+function exerciseButtons(state: RaftState): ActionButton<RaftAction>[] {
   const { id = 1 } = leadersOf(state).at(-1) ?? {};
   const value = String(state.operations.filter(({ call }) => call === 'put').length + 1);
   return [
@@ -119,8 +119,8 @@ function exerciseButtons(state: ClusterState): ActionButton<ClusterAction>[] {
 }
 
 /** Labels an action with its client, because the client matters in this figure. */
-function label(action: ClusterAction): string {
+function label(action: RaftAction): string {
   if (action.do === 'put') return `${letterOf(action.client)} puts ${action.key} = ${action.value}`;
   if (action.do === 'get') return `${letterOf(action.client)} gets ${action.key}`;
-  return clusterLabel(action);
+  return raftLabel(action);
 }

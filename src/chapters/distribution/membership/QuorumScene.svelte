@@ -9,7 +9,7 @@ import Tally from '../../../systems/raft/draw/Tally.svelte';
 import { type Labeler, labeledView } from '../../../systems/raft/draw/view.ts';
 import { entryAt } from '../../../systems/raft/projection/log.ts';
 import { appendOf } from '../../../systems/raft/projection/network.ts';
-import { type ClusterState, leadersOf, nodeOf } from '../../../systems/raft/projection/state.ts';
+import { leadersOf, nodeOf, type RaftState } from '../../../systems/raft/projection/state.ts';
 import { confirmsEntries, voteLabel } from '../../../systems/raft/scene.ts';
 import { changeOf, currentOf, electionIn } from './quorums.ts';
 import { FIVE, THREE } from './scenario.ts';
@@ -18,7 +18,7 @@ interface Props extends Pick<
   ComponentProps<typeof RaftCluster>,
   'selected' | 'onselect' | 'children'
 > {
-  state: ClusterState;
+  state: RaftState;
   nowTicks: number;
   /** Set if each server has its own configuration. The tallies then count votes. */
   isDirect?: boolean;

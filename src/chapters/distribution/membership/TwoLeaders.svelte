@@ -1,7 +1,7 @@
 <script lang="ts">
 // Exercise: elect two leaders in one term by choosing the order of events.
 import type { Snippet } from 'svelte';
-import ClusterExercise from '../../../systems/raft/draw/RaftExercise.svelte';
+import RaftExercise from '../../../systems/raft/draw/RaftExercise.svelte';
 import { SOLUTION, twoLeaders } from './check.ts';
 import QuorumScene from './QuorumScene.svelte';
 import { byHand } from './scenario.ts';
@@ -9,7 +9,7 @@ import { byHand } from './scenario.ts';
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<ClusterExercise
+<RaftExercise
   id="membership/two-leaders"
   {label}
   title="Two leaders in one term"
@@ -30,4 +30,4 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   {children}
 >
   {#snippet opening({ state, nowTicks })}<QuorumScene {state} {nowTicks} isDirect />{/snippet}
-</ClusterExercise>
+</RaftExercise>

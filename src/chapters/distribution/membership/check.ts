@@ -3,13 +3,13 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
 import { letterOf } from '../../../kit/text/nodes.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
 import { leadersOf } from '../../../systems/raft/projection/state.ts';
-import type { ClusterResult } from '../../../systems/raft/scenario.ts';
+import type { RaftResult } from '../../../systems/raft/scenario.ts';
 import type { Move } from './moves.ts';
 import { historyOf } from './scenario.ts';
 
-export function twoLeaders({ state }: ClusterResult): Verdict {
+export function twoLeaders({ state }: RaftResult): Verdict {
   const leaders = leadersOf(state);
   const contested = state.terms.find(({ rivals }) => rivals.length > 0);
   if (contested && state.violation?.invariant === 'election safety')
@@ -41,4 +41,4 @@ const MOVES: readonly Move[] = [
   { from: 5, to: 4 },
 ];
 
-export const SOLUTION: readonly ClusterAction[] = historyOf(MOVES);
+export const SOLUTION: readonly RaftAction[] = historyOf(MOVES);

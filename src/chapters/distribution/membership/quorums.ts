@@ -3,7 +3,7 @@
 import { type ConfigurationView, majority } from '../../../kit/engine.ts';
 import { letterOf } from '../../../kit/text/nodes.ts';
 import { type LogView, lastIndex } from '../../../systems/raft/projection/log.ts';
-import { type ClusterState, leadersOf, nodeOf } from '../../../systems/raft/projection/state.ts';
+import { leadersOf, nodeOf, type RaftState } from '../../../systems/raft/projection/state.ts';
 import { confirmedBy } from '../../../systems/raft/scene.ts';
 
 export interface Quorum {
@@ -25,7 +25,7 @@ export interface Change {
 const NO_MEMBERS: ConfigurationView = { voters: [], outgoing: [], learners: [] };
 
 /** Returns the newest leader's configuration or, without a leader, that of the most up-to-date log. */
-export function currentOf(state: ClusterState): ConfigurationView {
+export function currentOf(state: RaftState): ConfigurationView {
   const [leader] = leadersOf(state);
   const termOf = ({ entries }: LogView) => entries.at(-1)?.term ?? 0;
   const [newest] = state.nodes.toSorted(
@@ -35,7 +35,7 @@ export function currentOf(state: ClusterState): ConfigurationView {
 }
 
 /** Counts the voters that have stored the configuration or, without a leader, all that run. */
-export function changeOf(state: ClusterState): Change {
+export function changeOf(state: RaftState): Change {
   const { voters, outgoing } = currentOf(state);
   const [leader] = leadersOf(state);
   const entry = leader?.log.entries.findLast(({ kind }) => kind === 'configuration');
@@ -60,7 +60,7 @@ export function changeOf(state: ClusterState): Change {
 }
 
 /** Counts the votes of the strongest candidate among the servers that use the given voters. */
-export function electionIn({ nodes, terms }: ClusterState, voters: readonly number[]): Quorum {
+export function electionIn({ nodes, terms }: RaftState, voters: readonly number[]): Quorum {
   const [best] = nodes
     .filter(
       (node) => node.role !== 'follower' && node.configuration?.voters.length === voters.length,

@@ -5,13 +5,13 @@ import { BEHAVIOR_VERSION, FIRST_CLIENT, type Founders } from '../../../kit/engi
 import type { ActionButton } from '../../../kit/play/scenario.ts';
 import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
 import { ms } from '../../../kit/text/time.ts';
-import { type ClusterAction, clusterLabel, isAtOnce } from '../../../systems/raft/actions.ts';
+import { isAtOnce, type RaftAction, raftLabel } from '../../../systems/raft/actions.ts';
 import { raftInvariants } from '../../../systems/raft/invariants.ts';
 import { lastIndex } from '../../../systems/raft/projection/log.ts';
-import { type ClusterState, leadersOf, nodeOf } from '../../../systems/raft/projection/state.ts';
-import { type ClusterScenario, clusterScenario } from '../../../systems/raft/scenario.ts';
+import { leadersOf, nodeOf, type RaftState } from '../../../systems/raft/projection/state.ts';
+import { type RaftScenario, raftScenario } from '../../../systems/raft/scenario.ts';
 import { restartButton } from '../../../systems/raft/scene.ts';
-import type { ClusterWorld } from '../../../systems/raft/world.ts';
+import type { RaftWorld } from '../../../systems/raft/world.ts';
 import { allMoves, doMove, MANUAL_SETUP, type Move, moveLabel, moveName } from './moves.ts';
 import { changeOf } from './quorums.ts';
 import { narrateChange, narrateDirectSwitch, narrateMove } from './story.ts';
@@ -28,7 +28,7 @@ export const FIVE: readonly number[] = [1, 2, 3, 4, 5];
 const SETTLE_TICKS = ms(700);
 
 /** Requests a membership change and waits for it to succeed or fail. */
-export function configure(members: Members): ClusterAction {
+export function configure(members: Members): RaftAction {
   const command = { call: 'configure', ...members };
   return { do: 'command', node: FIRST_CLIENT, command, forTicks: SETTLE_TICKS };
 }
@@ -38,7 +38,7 @@ const SIDES = [FIVE.slice(0, 2), FIVE.slice(2)];
 const LEADER_TICKS = ms(2000);
 
 /** Runs until a leader has committed an entry in its own term. */
-function untilLed(world: ClusterWorld): void {
+function untilLed(world: RaftWorld): void {
   const isLed = () => {
     const [leader] = world.leaders();
     const log = leader === undefined ? undefined : world.logOf(leader);
@@ -50,21 +50,21 @@ function untilLed(world: ClusterWorld): void {
 
 const PARTITIONED = 'Add during a partition';
 
-export const ELECT: ClusterAction = { do: 'stage', stage: 'A leader' };
+export const ELECT: RaftAction = { do: 'stage', stage: 'A leader' };
 export const GROW = configure({ voters: FIVE });
 export const ADD_LEARNER = configure({ voters: THREE, learners: [4] });
 export const REMOVE_C = configure({ voters: [1, 2, 4, 5] });
-export const CRASH_A: ClusterAction = { do: 'crash', node: 1, forTicks: ms(400) };
-export const HEAL: ClusterAction = { do: 'heal', forTicks: SETTLE_TICKS };
+export const CRASH_A: RaftAction = { do: 'crash', node: 1, forTicks: ms(400) };
+export const HEAL: RaftAction = { do: 'heal', forTicks: SETTLE_TICKS };
 /** Stops before A and B time out, while the change is still blocked. */
-export const GROW_PARTITIONED: ClusterAction = {
+export const GROW_PARTITIONED: RaftAction = {
   do: 'stage',
   stage: PARTITIONED,
   forTicks: ms(100),
 };
 
 /** Requests five voters, and cuts off A and B as soon as the leader has started the change. */
-function partitionDuringChange(world: ClusterWorld): void {
+function partitionDuringChange(world: RaftWorld): void {
   const [leader] = world.leaders();
   const lastOf = () => world.logOf(leader ?? 0)?.lastIndex ?? 0;
   const before = lastOf();
@@ -75,13 +75,13 @@ function partitionDuringChange(world: ClusterWorld): void {
 }
 
 /** Sends a request only once, because a retry could take effect during a later press. */
-function toLeader(world: ClusterWorld, action: ClusterAction): ClusterAction {
+function toLeader(world: RaftWorld, action: RaftAction): RaftAction {
   if (action.do !== 'command') return action;
   return { ...action, command: { ...(action.command as object), via: world.leaders()[0] } };
 }
 
-export const membership: ClusterScenario = {
-  ...clusterScenario({
+export const membership: RaftScenario = {
+  ...raftScenario({
     id: 'membership',
     setupCount: 1,
     seed: 4,
@@ -99,12 +99,12 @@ export const membership: ClusterScenario = {
   version: BEHAVIOR_VERSION + 1,
   apply: (world, action) => world.apply(toLeader(world, action)),
   atOnce: (action) => action.do !== 'command' && isAtOnce(action),
-  label: (action) => (action.do === 'command' ? 'Change the members' : clusterLabel(action)),
+  label: (action) => (action.do === 'command' ? 'Change the members' : raftLabel(action)),
   buttons: buttonsOf,
 };
 
 /** Returns the reason that the members cannot change now, if any. */
-function whyBusy(state: ClusterState): string | undefined {
+function whyBusy(state: RaftState): string | undefined {
   const [leader] = leadersOf(state);
   const latest = state.operations.at(-1);
   // An earlier leader may have crashed without responding.
@@ -115,7 +115,7 @@ function whyBusy(state: ClusterState): string | undefined {
 }
 
 /** Returns the actions on one server. */
-export function serverButtons(state: ClusterState, node: number): ActionButton<ClusterAction>[] {
+export function serverButtons(state: RaftState, node: number): ActionButton<RaftAction>[] {
   const name = letterOf(node);
   const { voters } = changeOf(state).next;
   const isVoter = voters.includes(node);
@@ -136,7 +136,7 @@ export function serverButtons(state: ClusterState, node: number): ActionButton<C
   ];
 }
 
-function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
+function buttonsOf(state: RaftState): ActionButton<RaftAction>[] {
   const { next } = changeOf(state);
   const missing = FIVE.filter((id) => !next.voters.includes(id));
   const busy = whyBusy(state);
@@ -168,12 +168,12 @@ function foundersOf(server: number): Founders {
 }
 
 /** Runs until all servers have started. */
-const started: readonly ClusterAction[] = [{ do: 'run', ticks: ms(40) }];
+const started: readonly RaftAction[] = [{ do: 'run', ticks: ms(40) }];
 
-export const SPLIT: ClusterAction = { do: 'partition', groups: SIDES, forTicks: ms(600) };
+export const SPLIT: RaftAction = { do: 'partition', groups: SIDES, forTicks: ms(600) };
 
-export const directSwitch: ClusterScenario = {
-  ...clusterScenario({
+export const directSwitch: RaftScenario = {
+  ...raftScenario({
     id: 'direct-switch',
     seed: 22,
     clients: 0,
@@ -195,18 +195,18 @@ export const directSwitch: ClusterScenario = {
   ],
 };
 
-const stageOf = (move: Move): ClusterAction => ({ do: 'stage', stage: moveName(move) });
+const stageOf = (move: Move): RaftAction => ({ do: 'stage', stage: moveName(move) });
 
 /** Converts moves to the figure's actions. */
-export function historyOf(moves: readonly Move[]): ClusterAction[] {
+export function historyOf(moves: readonly Move[]): RaftAction[] {
   return [...started, ...moves.map(stageOf)];
 }
 
 const TASK = 'You control every timeout and message. Elect two leaders in one term.';
 
 /** The exercise: five servers that disagree about the membership, and advance only by moves. */
-export const byHand: ClusterScenario = {
-  ...clusterScenario({
+export const byHand: RaftScenario = {
+  ...raftScenario({
     ...MANUAL_SETUP,
     id: 'both-lead',
     servers: FIVE.length,
@@ -214,7 +214,7 @@ export const byHand: ClusterScenario = {
     stages: Object.fromEntries(
       allMoves(FIVE).map((move) => [
         moveName(move),
-        (world: ClusterWorld) => {
+        (world: RaftWorld) => {
           if (!world.isOver) doMove(world.simulator, move);
         },
       ]),
@@ -226,11 +226,11 @@ export const byHand: ClusterScenario = {
     narrate: narrateMove,
   }),
   buttons: movesFrom,
-  label: (action) => moveLabel(clusterLabel(action)),
+  label: (action) => moveLabel(raftLabel(action)),
 };
 
 /** Lists the available moves: the oldest message on each link, and each useful timeout. */
-function movesFrom(state: ClusterState): ActionButton<ClusterAction>[] {
+function movesFrom(state: RaftState): ActionButton<RaftAction>[] {
   if (state.violation !== undefined) return [];
   const flying = state.network.messages.filter(({ fate }) => fate === 'flying');
   const links = new Map(flying.map(({ from, to }) => [`${from} ${to}`, { from, to }]));

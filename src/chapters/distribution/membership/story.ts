@@ -4,20 +4,20 @@ import { endOfDraft, type StepDraft, type StepDrafts } from '../../../kit/play/s
 import { captionOf } from '../../../kit/text/caption.ts';
 import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
 import { causeStep } from '../../../systems/raft/key-events.ts';
-import { type ClusterPassage, eventSteps, narrateCluster } from '../../../systems/raft/narrate.ts';
+import { eventSteps, narrateRaft, type RaftPassage } from '../../../systems/raft/narrate.ts';
 import { withPhrases } from '../../../systems/raft/phrases.ts';
 import { leadersOf } from '../../../systems/raft/projection/state.ts';
 import { partsOf, situationOf, troubleOf } from '../../../systems/raft/situation.ts';
 import { type Change, changeOf, currentOf, type Quorum } from './quorums.ts';
 
-type Entry = ClusterPassage['entries'][number];
+type Entry = RaftPassage['entries'][number];
 
 const isReached = ({ counted, needed }: Quorum) => counted.length >= needed;
 
 /** The key events that are narrated besides the change itself. */
 const TOPICS = /^(partition|deposed|candidate|rival|split|leader)/;
 
-export function narrateChange(passage: ClusterPassage): StepDrafts {
+export function narrateChange(passage: RaftPassage): StepDrafts {
   const [leader] = leadersOf(passage.before);
   const change = leader ? (jointSteps(passage, leader.id) ?? singleSteps(passage, leader.id)) : [];
   // The drawing has no client.
@@ -30,7 +30,7 @@ export function narrateChange(passage: ClusterPassage): StepDrafts {
 }
 
 /** Narrates a change that takes one entry, or that the leader rejects. */
-function singleSteps(passage: ClusterPassage, leader: number): StepDrafts {
+function singleSteps(passage: RaftPassage, leader: number): StepDrafts {
   const name = letterOf(leader);
   const rejected = rejectionIn(passage);
   const change = passage.find('raft.configuration', ({ node }) => node === leader);
@@ -61,7 +61,7 @@ function singleSteps(passage: ClusterPassage, leader: number): StepDrafts {
 }
 
 /** Narrates a change by joint consensus, or the part of it that remained. */
-function jointSteps(passage: ClusterPassage, leader: number): StepDrafts | undefined {
+function jointSteps(passage: RaftPassage, leader: number): StepDrafts | undefined {
   const name = letterOf(leader);
   const changes = passage.all('raft.configuration').filter(({ node }) => node === leader);
   const joint = changes.find(({ event }) => event.configuration.outgoing.length > 0);
@@ -124,15 +124,15 @@ function jointSteps(passage: ClusterPassage, leader: number): StepDrafts | undef
   ];
 }
 
-function commitAfter(passage: ClusterPassage, change: Entry) {
+function commitAfter(passage: RaftPassage, change: Entry) {
   return passage.find('raft.commit', (at) => at.node === change.node && at.index > change.index);
 }
 
-function rejectionIn(passage: ClusterPassage) {
+function rejectionIn(passage: RaftPassage) {
   return passage.find('raft.absent', ({ event }) => event.refused);
 }
 
-function resultOf(passage: ClusterPassage): StepDraft {
+function resultOf(passage: RaftPassage): StepDraft {
   const { before, after } = passage;
   const change = changeOf(after);
   const { voters, needed } = change.next;
@@ -183,7 +183,7 @@ function jointResult({ old, next }: Change): StepDraft {
 }
 
 /** Narrates each election that a partition allows, with the majority that decided it. */
-export function narrateDirectSwitch(passage: ClusterPassage): StepDrafts {
+export function narrateDirectSwitch(passage: RaftPassage): StepDrafts {
   const cut = passage.find('net.links');
   const wins = passage.all('raft.role').filter(({ event }) => event.role === 'leader');
   const result = situationOf(passage.after);
@@ -204,8 +204,8 @@ export function narrateDirectSwitch(passage: ClusterPassage): StepDrafts {
 }
 
 /** Narrates one manual move, which takes effect at once, by its most significant event. */
-export function narrateMove(passage: ClusterPassage): StepDrafts {
-  if (passage.action.do !== 'stage') return narrateCluster(passage);
+export function narrateMove(passage: RaftPassage): StepDrafts {
+  if (passage.action.do !== 'stage') return narrateRaft(passage);
   const entry =
     passage.find('raft.role', ({ event }) => event.role !== 'follower') ??
     passage.find('raft.vote') ??

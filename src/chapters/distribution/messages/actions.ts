@@ -5,8 +5,8 @@ import { TICKS_PER_MS, type WorldAction } from '../../../kit/engine.ts';
 import { actionParser, integer } from '../../../kit/play/action-schema.ts';
 import { letterOf, msText } from '../../../kit/text/nodes.ts';
 import {
-  clusterLabel,
-  parseClusterAction,
+  parseRaftAction,
+  raftLabel,
   type Timed,
   withTiming,
 } from '../../../systems/raft/actions.ts';
@@ -54,7 +54,7 @@ const parseDetectorAction = actionParser<DetectorAction>({
 
 /** Validates untrusted input as an action. */
 export function parseMessages(given: unknown): MessagesAction | undefined {
-  const action = parseClusterAction(given);
+  const action = parseRaftAction(given);
   if (VERBS.some((verb) => verb === action?.do)) return action as MessagesAction;
   return withTiming(parseDetectorAction(given), given);
 }
@@ -70,7 +70,7 @@ export function labelMessages(action: MessagesAction): string {
         ? `Slow ${letterOf(action.node)}`
         : `Speed up ${letterOf(action.node)}`;
     default:
-      return clusterLabel(action);
+      return raftLabel(action);
   }
 }
 

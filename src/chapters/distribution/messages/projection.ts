@@ -5,11 +5,7 @@
 // slow server is not down. The servers themselves cannot tell the difference.
 
 import type { Recorded } from '../../../kit/engine.ts';
-import {
-  type ClusterState,
-  clusterProjection,
-  nodeOf,
-} from '../../../systems/raft/projection/state.ts';
+import { nodeOf, type RaftState, raftProjection } from '../../../systems/raft/projection/state.ts';
 import { TIMEOUT_TICKS } from './detector.ts';
 import { type MessagesEvent, SERVERS } from './world.ts';
 
@@ -34,7 +30,7 @@ export interface Suspicion {
 }
 
 export interface MessagesState {
-  readonly cluster: ClusterState;
+  readonly cluster: RaftState;
   readonly opinions: readonly Opinion[];
   /** The most recent suspicions, in order of start time. */
   readonly suspicions: readonly Suspicion[];
@@ -43,7 +39,7 @@ export interface MessagesState {
 
 const SUSPICIONS_MAX = 24;
 
-const { initial: cluster, project: projectCluster } = clusterProjection({ servers: SERVERS });
+const { initial: cluster, project: projectRaft } = raftProjection({ servers: SERVERS });
 
 export const NOTHING_SENT: MessagesState = {
   cluster,
@@ -64,7 +60,7 @@ export function projectMessages(
   entry: Recorded<MessagesEvent>,
 ): MessagesState {
   const { event, node, timeTicks } = entry;
-  const after = projectCluster(before.cluster, entry as Parameters<typeof projectCluster>[1]);
+  const after = projectRaft(before.cluster, entry as Parameters<typeof projectRaft>[1]);
   const state = after === before.cluster ? before : { ...before, cluster: after };
   switch (event.type) {
     case 'net.deliver': {

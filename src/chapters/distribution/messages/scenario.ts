@@ -3,7 +3,7 @@
 
 import { type ActionButton, defineScenario } from '../../../kit/play/scenario.ts';
 import { ms } from '../../../kit/text/time.ts';
-import { shortenCluster } from '../../../systems/raft/actions.ts';
+import { shortenRaft } from '../../../systems/raft/actions.ts';
 import { FOR_TICKS, labelMessages, type MessagesAction, parseMessages } from './actions.ts';
 import { type MessagesState, NOTHING_SENT, projectMessages } from './projection.ts';
 import { DETECTOR_EVENTS, narrate } from './story.ts';
@@ -50,7 +50,7 @@ export const messages = defineScenario<MessagesWorld, MessagesAction, MessagesSt
     ],
     create: (context) => new MessagesWorld(context),
     actions: { parse: parseMessages, label: labelMessages },
-    shorten: shortenCluster,
+    shorten: shortenRaft,
     atOnce: (action) => action.do !== 'run',
     isInVirtualTime: true,
     initial: NOTHING_SENT,

@@ -10,8 +10,8 @@ await prepare(realLog);
 import { Player } from '../../../kit/play/player.svelte.ts';
 import type { Button } from '../../../kit/ui/Actions.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
-import type { ClusterState } from '../../../systems/raft/projection/state.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { RaftState } from '../../../systems/raft/projection/state.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
 import DiskScene from './DiskScene.svelte';
 import { voterIn } from './story.ts';
 
@@ -20,9 +20,9 @@ const FINISH = { label: 'Finish the sync', action: finishSync };
 
 const player = new Player(realLog);
 
-function buttonsOf(state: ClusterState): Button<ClusterAction>[] {
+function buttonsOf(state: RaftState): Button<RaftAction>[] {
   const voter = voterIn(state);
-  const fault: Button<ClusterAction> =
+  const fault: Button<RaftAction> =
     voter.machine === 'down' ? { action: restart } : { action: crash, kind: 'fault' };
   const isUp = voter.machine === 'up';
   if (isUp && voter.boots === 1 && !voter.saved.vote) return [voter.vote ? FINISH : DELIVER, fault];

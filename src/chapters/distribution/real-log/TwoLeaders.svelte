@@ -1,14 +1,14 @@
 <script lang="ts">
 // Exercise: elect two leaders in one term. The election safety invariant checks the result.
 import type { Snippet } from 'svelte';
-import ClusterExercise from '../../../systems/raft/draw/RaftExercise.svelte';
+import RaftExercise from '../../../systems/raft/draw/RaftExercise.svelte';
 import { SOLUTION, twoInOneTerm } from './check.ts';
 import { twoLeaders } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<ClusterExercise
+<RaftExercise
   id="real-log/two-leaders"
   {label}
   title="Two leaders in one term"

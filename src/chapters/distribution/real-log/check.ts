@@ -5,11 +5,11 @@ import { withLetters } from '../../../kit/events/violation-text.ts';
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, undecided } from '../../../kit/exercise/verdicts.ts';
 import { letterOf } from '../../../kit/text/nodes.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
-import type { ClusterResult } from '../../../systems/raft/scenario.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
+import type { RaftResult } from '../../../systems/raft/scenario.ts';
 import { A, B, C, twoLeaders } from './scenario.ts';
 
-export function twoInOneTerm({ entries, state }: ClusterResult): Verdict {
+export function twoInOneTerm({ entries, state }: RaftResult): Verdict {
   const { violation, terms } = state;
   const liars = new Set(
     entries.filter(({ event }) => event.type === 'node.disk' && event.lies).map(({ node }) => node),
@@ -38,7 +38,7 @@ export function twoInOneTerm({ entries, state }: ClusterResult): Verdict {
   );
 }
 
-export const SOLUTION: readonly ClusterAction[] = [
+export const SOLUTION: readonly RaftAction[] = [
   ...twoLeaders.script,
   { do: 'isolate', node: C, forTicks: 600_000 },
   { do: 'crash', node: B, survive: 'nothing', forTicks: 60_000 },

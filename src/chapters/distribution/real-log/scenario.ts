@@ -2,10 +2,10 @@
 
 import { FIRST_CLIENT } from '../../../kit/engine.ts';
 import { ms } from '../../../kit/text/time.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
 import { raftInvariants } from '../../../systems/raft/invariants.ts';
 import { pairScenario } from '../../../systems/raft/pair.ts';
-import { clusterScenario } from '../../../systems/raft/scenario.ts';
+import { raftScenario } from '../../../systems/raft/scenario.ts';
 import { narrate, narrateSecondVote, VOTER } from './story.ts';
 
 export const [A, B, C] = [1, VOTER, 3] as const;
@@ -15,30 +15,30 @@ const CLOCK_JUMP_TICKS = ms(300);
 /** Enough time for vote requests, replies and syncs, but less than an election timeout. */
 const CAMPAIGN_TICKS = ms(140);
 
-const hurry = (node: number): ClusterAction => ({
+const hurry = (node: number): RaftAction => ({
   do: 'clock',
   node,
   jumpTicks: CLOCK_JUMP_TICKS,
   forTicks: CAMPAIGN_TICKS,
 });
-const put = (value: string, forTicks: number): ClusterAction => ({
+const put = (value: string, forTicks: number): RaftAction => ({
   do: 'put',
   client: FIRST_CLIENT,
   key: 'x',
   value,
   forTicks,
 });
-export const crash: ClusterAction = { do: 'crash', node: B, survive: 'nothing', forTicks: ms(60) };
-export const restart: ClusterAction = { do: 'restart', node: B, forTicks: ms(250) };
+export const crash: RaftAction = { do: 'crash', node: B, survive: 'nothing', forTicks: ms(60) };
+export const restart: RaftAction = { do: 'restart', node: B, forTicks: ms(250) };
 /** A restart that ends before the leader's next heartbeat arrives. */
-export const RECOVER: ClusterAction = { ...restart, forTicks: ms(10) };
+export const RECOVER: RaftAction = { ...restart, forTicks: ms(10) };
 /** From the opening position, long enough for A's request, B's sync and B's response. */
-export const ask: ClusterAction = { do: 'run', ticks: ms(27) };
+export const ask: RaftAction = { do: 'run', ticks: ms(27) };
 /** Long enough for a sync to finish and for the vote to reach A. */
-export const finishSync: ClusterAction = { do: 'run', ticks: ms(20) };
+export const finishSync: RaftAction = { do: 'run', ticks: ms(20) };
 
 /** A vote, an entry and a crash. The file events mark the start of each sync. */
-export const realLog = clusterScenario({
+export const realLog = raftScenario({
   id: 'real-log',
   setupCount: 1,
   seed: 4,
@@ -56,12 +56,12 @@ export const realLog = clusterScenario({
 });
 
 /** A's election, cut short in the middle of the sync of B's vote. */
-export const HOLDING: readonly ClusterAction[] = [{ ...hurry(A), forTicks: ms(37.5) }];
+export const HOLDING: readonly RaftAction[] = [{ ...hurry(A), forTicks: ms(37.5) }];
 
 export const DISK_NAMES = ['honest disks', 'disks that lie'] as const;
 
 /** A and B elect A, B loses power, and then B and C hold another election. */
-export const TWICE: readonly ClusterAction[] = [
+export const TWICE: readonly RaftAction[] = [
   { do: 'partition', groups: [[A, B], [C]], forTicks: ms(10) },
   hurry(A),
   put('1', ms(150)),
@@ -96,7 +96,7 @@ export const forgetful: typeof pair = {
 };
 
 /** The exercise: three servers, of which B has a disk that ignores syncs. */
-export const twoLeaders = clusterScenario({
+export const twoLeaders = raftScenario({
   id: 'two-leaders',
   seed: 22,
   servers: 3,

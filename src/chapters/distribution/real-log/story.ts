@@ -10,19 +10,19 @@ import {
 import { DURABLE, LOST, VOLATILE } from '../../../kit/text/concepts.ts';
 import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
 import { sentence } from '../../../kit/text/sentence.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
 import { motionUntil } from '../../../systems/raft/ending.ts';
-import { type ClusterPassage, narrateCluster } from '../../../systems/raft/narrate.ts';
+import { narrateRaft, type RaftPassage } from '../../../systems/raft/narrate.ts';
 import type { PairEvent, PairState } from '../../../systems/raft/pair.ts';
 import type { NodeView } from '../../../systems/raft/projection/node.ts';
-import { type ClusterState, leadersOf, nodeOf } from '../../../systems/raft/projection/state.ts';
+import { leadersOf, nodeOf, type RaftState } from '../../../systems/raft/projection/state.ts';
 import { partsOf } from '../../../systems/raft/situation.ts';
 
 /** The server whose inside is drawn. */
 export const VOTER = 2;
 const STEP_MS = 2600;
 
-export function voterIn(state: ClusterState): NodeView {
+export function voterIn(state: RaftState): NodeView {
   return nodeOf(state, VOTER) as NodeView;
 }
 
@@ -39,10 +39,10 @@ export function heldBy(node: NodeView): 'vote' | 'entry' | undefined {
   return log.entries.some(({ persisted }) => !persisted) ? 'entry' : undefined;
 }
 
-export function narrate(passage: ClusterPassage): StepDrafts {
+export function narrate(passage: RaftPassage): StepDrafts {
   const { action, after } = passage;
   if (after.violation || voterIn(after).diskLies || action.do === 'put')
-    return narrateCluster(passage);
+    return narrateRaft(passage);
   const steps = keySteps(passage, (entry) => voterStep(entry, passage));
   const isVoteInFlight = action.do === 'run' && steps.at(-1)?.name === 'Respond';
   const ending = isVoteInFlight ? 'The response reaches A' : undefined;
@@ -51,7 +51,7 @@ export function narrate(passage: ClusterPassage): StepDrafts {
   return [...steps.map((step) => ({ motionMs: STEP_MS, ...step })), result];
 }
 
-function voterStep(entry: Recorded<WorldEvent>, passage: ClusterPassage): StepDraft | undefined {
+function voterStep(entry: Recorded<WorldEvent>, passage: RaftPassage): StepDraft | undefined {
   const { event, node, timeTicks } = entry;
   const stored = passage.find('raft.persisted', (one) => one.node === VOTER);
   const held = stored && heldBy(voterIn(passage.stateBefore(stored)));
@@ -107,7 +107,7 @@ function voterStep(entry: Recorded<WorldEvent>, passage: ClusterPassage): StepDr
   };
 }
 
-function resultOf({ action, after }: ClusterPassage): StepDraft {
+function resultOf({ action, after }: RaftPassage): StepDraft {
   const voter = voterIn(after);
   const { vote, term } = voter.saved;
   const disk = (caption: string) => ({ caption, focus: 'disk', code: 'summary' });
@@ -129,7 +129,7 @@ function resultOf({ action, after }: ClusterPassage): StepDraft {
 
 /** Tells how B fares after a crash with an honest disk (side 0) and with one that lies (side 1). */
 export function narrateSecondVote(
-  passage: Passage<ClusterAction, PairState, PairEvent>,
+  passage: Passage<RaftAction, PairState, PairEvent>,
 ): StepDrafts | undefined {
   const [honest, lying] = passage.after.sides;
   const focus = [0, 1].map((side) => `side-${side}-node-${VOTER}`);

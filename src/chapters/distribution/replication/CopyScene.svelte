@@ -10,14 +10,14 @@ import Tally from '../../../systems/raft/draw/Tally.svelte';
 import { labeledView } from '../../../systems/raft/draw/view.ts';
 import { entryAt } from '../../../systems/raft/projection/log.ts';
 import type { NodeView } from '../../../systems/raft/projection/node.ts';
-import { type ClusterState, leadersOf } from '../../../systems/raft/projection/state.ts';
+import { leadersOf, type RaftState } from '../../../systems/raft/projection/state.ts';
 import { copyOn, entryOn, labelOf, latestWrite } from './story.ts';
 
 interface Props extends Pick<
   ComponentProps<typeof RaftCluster>,
   'selected' | 'onselect' | 'children'
 > {
-  state: ClusterState;
+  state: RaftState;
   nowTicks: number;
 }
 let { state: now, nowTicks, ...selecting }: Props = $props();

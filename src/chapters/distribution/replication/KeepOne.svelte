@@ -1,14 +1,14 @@
 <script lang="ts">
 // Exercise: try to lose an acknowledged write.
 import type { Snippet } from 'svelte';
-import ClusterExercise from '../../../systems/raft/draw/RaftExercise.svelte';
+import RaftExercise from '../../../systems/raft/draw/RaftExercise.svelte';
 import { KEEP_SOLUTION, keepsOne } from './check.ts';
 import { keepOne } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<ClusterExercise
+<RaftExercise
   id="replication/keep-one"
   {label}
   title="Try to lose an acknowledged write"

@@ -1,14 +1,14 @@
 <script lang="ts">
 // Exercise: lose an entry that is durable on one server but not committed.
 import type { Snippet } from 'svelte';
-import ClusterExercise from '../../../systems/raft/draw/RaftExercise.svelte';
+import RaftExercise from '../../../systems/raft/draw/RaftExercise.svelte';
 import { LOSE_SOLUTION, losesOne } from './check.ts';
 import { LOSE_STEP_TICKS, loseOne } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<ClusterExercise
+<RaftExercise
   id="replication/lose-one"
   {label}
   title="Lose an entry"

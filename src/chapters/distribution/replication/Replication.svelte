@@ -7,13 +7,13 @@ await prepare(replication);
 </script>
 
 <script lang="ts">
-import ClusterFigure from '../../../systems/raft/draw/RaftFigure.svelte';
+import RaftFigure from '../../../systems/raft/draw/RaftFigure.svelte';
 import ServerMenu from '../../../systems/raft/draw/ServerMenu.svelte';
 import CopyScene from './CopyScene.svelte';
 import { buttonsOf, serverButtons } from './story.ts';
 </script>
 
-<ClusterFigure
+<RaftFigure
   scenario={replication}
   openingLabel="Copies"
   openingButtons={buttonsOf}
@@ -28,4 +28,4 @@ import { buttonsOf, serverButtons } from './story.ts';
       {/snippet}
     </ServerMenu>
   {/snippet}
-</ClusterFigure>
+</RaftFigure>

@@ -4,14 +4,14 @@ import { ClientHistory, checkLinearizable, FIRST_CLIENT } from '../../../kit/eng
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
 import { letterOf } from '../../../kit/text/nodes.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
 import { lastIndex } from '../../../systems/raft/projection/log.ts';
-import type { ClusterResult } from '../../../systems/raft/scenario.ts';
+import type { RaftResult } from '../../../systems/raft/scenario.ts';
 import { keepOne, LOSE_STEP_TICKS, loseOne } from './scenario.ts';
 
-type Entries = ClusterResult['entries'];
+type Entries = RaftResult['entries'];
 
-export function losesOne({ entries, state }: ClusterResult): Verdict {
+export function losesOne({ entries, state }: RaftResult): Verdict {
   const lost = lostCommand(entries);
   if (lost !== undefined)
     return correct(
@@ -31,7 +31,7 @@ export function losesOne({ entries, state }: ClusterResult): Verdict {
 }
 
 /** Returns the last leader to step down for lack of a quorum, if all its entries were committed. */
-function gaveUpWithNothing(entries: Entries, state: ClusterResult['state']): number | undefined {
+function gaveUpWithNothing(entries: Entries, state: RaftResult['state']): number | undefined {
   const last = entries.findLast(
     ({ event }) =>
       event.type === 'raft.role' && (event.role === 'leader' || event.reason === 'lost quorum'),
@@ -63,7 +63,7 @@ export function lostCommand(
 }
 
 /** The solution, as a sequence of the figure's buttons. */
-export const LOSE_SOLUTION: readonly ClusterAction[] = [
+export const LOSE_SOLUTION: readonly RaftAction[] = [
   ...loseOne.script,
   { do: 'isolate', node: 3, forTicks: LOSE_STEP_TICKS },
   { do: 'put', client: FIRST_CLIENT, key: 'x', value: '1', forTicks: LOSE_STEP_TICKS },
@@ -74,7 +74,7 @@ export const LOSE_SOLUTION: readonly ClusterAction[] = [
 /** The number of crashes or link cuts required between the write and the read. */
 const FAULTS_WANTED = 3;
 
-export function keepsOne({ entries, state }: ClusterResult): Verdict {
+export function keepsOne({ entries, state }: RaftResult): Verdict {
   const answered = state.operations.filter(({ outcome }) => outcome === 'ok');
   const reads = answered.filter(({ call }) => call === 'get');
   const history = new ClientHistory();
@@ -120,7 +120,7 @@ function faultTimes(entries: Entries): number[] {
 const put = { do: 'put', client: FIRST_CLIENT, key: 'x', value: '1', forTicks: 400_000 } as const;
 const get = { do: 'get', client: FIRST_CLIENT, key: 'x', forTicks: 400_000 } as const;
 
-export const KEEP_SOLUTION: readonly ClusterAction[] = [
+export const KEEP_SOLUTION: readonly RaftAction[] = [
   ...keepOne.script,
   put,
   { do: 'crash', node: 3, forTicks: 600_000 },

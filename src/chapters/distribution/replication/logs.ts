@@ -11,11 +11,11 @@ import { code, sentence } from '../../../kit/text/sentence.ts';
 import { ms } from '../../../kit/text/time.ts';
 import { entryParts } from '../../../systems/raft/entries.ts';
 import { narrateLogMap } from '../../../systems/raft/log-story.ts';
-import { type ClusterPassage, narrateCluster } from '../../../systems/raft/narrate.ts';
+import { narrateRaft, type RaftPassage } from '../../../systems/raft/narrate.ts';
 import { entryAt } from '../../../systems/raft/projection/log.ts';
-import { type ClusterState, leadersOf } from '../../../systems/raft/projection/state.ts';
+import { leadersOf, type RaftState } from '../../../systems/raft/projection/state.ts';
 import { partsOf } from '../../../systems/raft/situation.ts';
-import type { ClusterWorld } from '../../../systems/raft/world.ts';
+import type { RaftWorld } from '../../../systems/raft/world.ts';
 
 const [A, B, C, D, E] = [1, 2, 3, 4, 5] as const;
 const ALL = [A, B, C, D, E];
@@ -84,15 +84,15 @@ export const STAGES = {
     world.act({ do: 'heal' });
     hurry(world, D);
   },
-} satisfies Readonly<Record<string, (world: ClusterWorld) => void>>;
+} satisfies Readonly<Record<string, (world: RaftWorld) => void>>;
 
-export function narrateLogs(passage: ClusterPassage): StepDrafts {
-  if (passage.action.do !== 'stage' && passage.action.do !== 'heal') return narrateCluster(passage);
+export function narrateLogs(passage: RaftPassage): StepDrafts {
+  if (passage.action.do !== 'stage' && passage.action.do !== 'heal') return narrateRaft(passage);
   const steps = [...keySteps(passage, (entry) => logStep(entry, passage)), fateOfOld(passage)];
   return steps.map((step) => ({ name: 'Result', motionMs: STEP_MS, ...step }));
 }
 
-function logStep(entry: Recorded<WorldEvent>, passage: ClusterPassage): StepDraft | undefined {
+function logStep(entry: Recorded<WorldEvent>, passage: RaftPassage): StepDraft | undefined {
   const { event, node } = entry;
   const name = letterOf(node);
   const repair = passage.find('raft.truncate');
@@ -141,7 +141,7 @@ function logStep(entry: Recorded<WorldEvent>, passage: ClusterPassage): StepDraf
 }
 
 /** Tells an election, which ends when its winner appends a no-op at this index. */
-function electionStep(at: Recorded<WorldEvent>, passage: ClusterPassage, index: number): StepDraft {
+function electionStep(at: Recorded<WorldEvent>, passage: RaftPassage, index: number): StepDraft {
   const name = letterOf(at.node);
   const crashed = passage.find('node.crash')?.node;
   const subject = crashed ? `${letterOf(crashed)} crashes, and ${name}` : name;
@@ -169,7 +169,7 @@ function electionStep(at: Recorded<WorldEvent>, passage: ClusterPassage, index: 
 }
 
 /** The lab's narration, except that playback shows only the ballot of an election. */
-export function narrateOldLog(passage: ClusterPassage): StepDrafts {
+export function narrateOldLog(passage: RaftPassage): StepDrafts {
   if (passage.action.do !== 'timeout') return narrateLogMap(passage);
   const result = leaderIn(passage.after) ? 'The leader sends its entries' : 'E counts its votes';
   return narrateLogMap(passage).map((step) => ({
@@ -180,20 +180,20 @@ export function narrateOldLog(passage: ClusterPassage): StepDrafts {
   }));
 }
 
-function leaderIn(state: ClusterState): number {
+function leaderIn(state: RaftState): number {
   return leadersOf(state)[0]?.id ?? 0;
 }
 
 /** Returns the servers whose entry at index 2 is from this term. */
-export function holdersOf({ nodes }: ClusterState, term = 1): number[] {
+export function holdersOf({ nodes }: RaftState, term = 1): number[] {
   return nodes.filter(({ log }) => entryAt(log, 2)?.term === term).map(({ id }) => id);
 }
 
-export function isOldCommitted({ nodes }: ClusterState): boolean {
+export function isOldCommitted({ nodes }: RaftState): boolean {
   return nodes.some(({ log }) => log.commitIndex >= 2 && entryAt(log, 2)?.term === 1);
 }
 
-function fateOfOld(passage: ClusterPassage): StepDraft {
+function fateOfOld(passage: RaftPassage): StepDraft {
   const { before, after } = passage;
   const leader = letterOf(leaderIn(after));
   const holders = holdersOf(after);
@@ -229,14 +229,14 @@ function fateOfOld(passage: ClusterPassage): StepDraft {
 }
 
 /** Advances a server's clock until it becomes leader. */
-function hurry(world: ClusterWorld, node: number): void {
+function hurry(world: RaftWorld, node: number): void {
   const leads = () => world.leaders()[0] === node;
   if (!leads()) world.act({ do: 'clock', node, jumpTicks: CLOCK_JUMP_TICKS });
   world.run(CAMPAIGN_TICKS, leads);
 }
 
 /** Restarts and elects a server. Its first term is already taken, so those requests are dropped. */
-function comeBack(world: ClusterWorld, node: number): void {
+function comeBack(world: RaftWorld, node: number): void {
   world.act({ do: 'restart', node });
   until(world, () => world.logOf(node) !== undefined);
   world.act({ do: 'clock', node, jumpTicks: CLOCK_JUMP_TICKS });
@@ -246,23 +246,23 @@ function comeBack(world: ClusterWorld, node: number): void {
   hurry(world, node);
 }
 
-function until(world: ClusterWorld, done: () => boolean): void {
+function until(world: RaftWorld, done: () => boolean): void {
   world.run(WAIT_TICKS, done);
 }
 
-function last(world: ClusterWorld, node: number): number {
+function last(world: RaftWorld, node: number): number {
   return world.logOf(node)?.lastIndex ?? 0;
 }
 
-function isSynced(world: ClusterWorld, node: number): boolean {
+function isSynced(world: RaftWorld, node: number): boolean {
   return world.simulator.node(node).disk.syncsPending === 0;
 }
 
-function committed(world: ClusterWorld, node: number): number {
+function committed(world: RaftWorld, node: number): number {
   return world.commitIndexOf(node) ?? 0;
 }
 
 /** Drops all messages in flight. */
-function dropAll(world: ClusterWorld): void {
+function dropAll(world: RaftWorld): void {
   for (const { message } of world.simulator.inFlight()) world.act({ do: 'drop', message });
 }

@@ -2,7 +2,7 @@
 
 import { BEHAVIOR_VERSION } from '../../../kit/engine.ts';
 import { ms } from '../../../kit/text/time.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
 import {
   CHOSEN_CANDIDATES,
   crash,
@@ -10,12 +10,12 @@ import {
   SETTLING,
   WITHOUT_D_AND_E,
 } from '../../../systems/raft/moves.ts';
-import { clusterScenario } from '../../../systems/raft/scenario.ts';
+import { raftScenario } from '../../../systems/raft/scenario.ts';
 import { narrateLogs, narrateOldLog, STAGES } from './logs.ts';
 import { narrate, put, slowDisk } from './story.ts';
 
 /** A write that is acknowledged while two slow disks are still storing it. */
-export const replication = clusterScenario({
+export const replication = raftScenario({
   id: 'replication',
   setupCount: 3,
   seed: 3,
@@ -28,7 +28,7 @@ export const replication = clusterScenario({
     'C is the leader, and D and E have slow disks. Press “Put x = 1” to see how many copies the client waits for, or select a server.',
 });
 
-const stage = (name: keyof typeof STAGES, forMs = 0): ClusterAction => ({
+const stage = (name: keyof typeof STAGES, forMs = 0): RaftAction => ({
   do: 'stage',
   stage: name,
   forTicks: ms(forMs),
@@ -40,7 +40,7 @@ export const STAGED = {
   stages: STAGES,
 };
 /** Makes A the leader, and lets it commit its no-op. */
-const A_LEADS: ClusterAction = { do: 'clock', node: 1, jumpTicks: ms(300), forTicks: ms(100) };
+const A_LEADS: RaftAction = { do: 'clock', node: 1, jumpTicks: ms(300), forTicks: ms(100) };
 const WRITE_OLD = [A_LEADS, stage('(a) A leads', 15)];
 export const LOGS = {
   ...STAGED,
@@ -51,10 +51,10 @@ export const LOGS = {
 } as const;
 
 export const DIVERGED = [...WRITE_OLD, stage('C leads')];
-export const HEAL: ClusterAction = { do: 'heal', forTicks: ms(150) };
+export const HEAL: RaftAction = { do: 'heal', forTicks: ms(150) };
 export const FAILOVER = stage('D leads', 150);
 
-export const logRepair = clusterScenario({
+export const logRepair = raftScenario({
   id: 'log-repair',
   setupCount: 1,
   ...LOGS,
@@ -64,16 +64,16 @@ export const logRepair = clusterScenario({
 });
 
 /** A commits a write without D and E, and crashes as they rejoin. */
-export const TWO_BEHIND: readonly ClusterAction[] = [
+export const TWO_BEHIND: readonly RaftAction[] = [
   ...WITHOUT_D_AND_E,
   request(1, 'x', '1'),
   crash(1),
   { do: 'heal' },
 ];
-export const E_ASKS: ClusterAction = { do: 'timeout', node: 5 };
-export const B_ASKS: ClusterAction = { do: 'timeout', node: 2, ...SETTLING };
+export const E_ASKS: RaftAction = { do: 'timeout', node: 5 };
+export const B_ASKS: RaftAction = { do: 'timeout', node: 2, ...SETTLING };
 
-export const oldLog = clusterScenario({
+export const oldLog = raftScenario({
   id: 'old-log',
   raft: CHOSEN_CANDIDATES,
   script: TWO_BEHIND,
@@ -91,7 +91,7 @@ export const A_STAYS = stage('(e) A stays');
 const prompt =
   'A, the leader of term 1, has copied x=old only to B. Crash and restart A, so that the entry reaches a majority in a later term.';
 export const figureEight = {
-  ...clusterScenario({ id: 'figure-eight', ...LOGS, script: WRITE_OLD, setupCount: 2, prompt }),
+  ...raftScenario({ id: 'figure-eight', ...LOGS, script: WRITE_OLD, setupCount: 2, prompt }),
   version: BEHAVIOR_VERSION + 1,
 };
 
@@ -104,7 +104,7 @@ const quiet = { seed: 3, script: [{ do: 'run', ticks: ms(330) }] } as const;
  */
 export const LOSE_STEP_TICKS = ms(100);
 
-export const loseOne = clusterScenario({
+export const loseOne = raftScenario({
   id: 'lose-one',
   setupCount: 1,
   ...quiet,
@@ -114,7 +114,7 @@ export const loseOne = clusterScenario({
   buttons: ['isolate leader', 'put', 'run', 'heal'],
 });
 
-export const keepOne = clusterScenario({
+export const keepOne = raftScenario({
   id: 'keep-one',
   setupCount: 1,
   ...quiet,

@@ -6,22 +6,22 @@ import type { StepDraft } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/text/format.ts';
 import { letterOf, lettersText } from '../../../kit/text/nodes.ts';
 import { ms } from '../../../kit/text/time.ts';
-import type { ClusterAction, Timed } from '../../../systems/raft/actions.ts';
+import type { RaftAction, Timed } from '../../../systems/raft/actions.ts';
 import type { Labeler } from '../../../systems/raft/draw/view.ts';
 import { withEnding } from '../../../systems/raft/ending.ts';
 import {
-  type ClusterPassage,
   eventSteps,
-  narrateCluster,
+  narrateRaft,
   outcomeCode,
+  type RaftPassage,
 } from '../../../systems/raft/narrate.ts';
 import type { OperationView } from '../../../systems/raft/projection/clients.ts';
 import type { LogEntry } from '../../../systems/raft/projection/log.ts';
 import type { NodeView } from '../../../systems/raft/projection/node.ts';
 import {
-  type ClusterState,
   type CommandView,
   leadersOf,
+  type RaftState,
 } from '../../../systems/raft/projection/state.ts';
 import { confirmedBy, confirmsEntries, restartButton } from '../../../systems/raft/scene.ts';
 import { partsOf, situationOf } from '../../../systems/raft/situation.ts';
@@ -36,7 +36,7 @@ export interface Write {
   readonly confirmed: readonly number[];
 }
 
-export function latestWrite(state: ClusterState): Write | undefined {
+export function latestWrite(state: RaftState): Write | undefined {
   const operation = state.operations.findLast(({ call }) => call === 'put');
   if (!operation) return undefined;
   const { key, value, client, request } = operation;
@@ -82,7 +82,7 @@ export const labelOf: Labeler = (message, state) => {
 };
 
 /** A write that stops at its acknowledgment, so that the figure rests on the copies it needed. */
-export function put(value: string, forTicks = ms(200)): ClusterAction {
+export function put(value: string, forTicks = ms(200)): RaftAction {
   return {
     do: 'put',
     client: FIRST_CLIENT,
@@ -110,7 +110,7 @@ const SETTLE_TICKS = ms(600);
 const SEARCH_TICKS = ms(3000);
 
 /** Returns the actions on one server. */
-export function serverButtons(state: ClusterState, node: number): ActionButton<ClusterAction>[] {
+export function serverButtons(state: RaftState, node: number): ActionButton<RaftAction>[] {
   const name = letterOf(node);
   const { machine, role, diskSlowTicks } = state.nodes[node - 1] as NodeView;
   const upCount = state.nodes.filter((one) => one.machine === 'up').length;
@@ -131,7 +131,7 @@ export function serverButtons(state: ClusterState, node: number): ActionButton<C
   ];
 }
 
-export function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
+export function buttonsOf(state: RaftState): ActionButton<RaftAction>[] {
   const { nodes, operations } = state;
   const victim = nodes.findLast(({ role, machine }) => role !== 'leader' && machine === 'up');
   const isWaiting = operations.some(({ outcome }) => outcome === 'open');
@@ -156,12 +156,12 @@ export function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
   ];
 }
 
-export function narrate(passage: ClusterPassage): StepDraft[] {
+export function narrate(passage: RaftPassage): StepDraft[] {
   const { action, before, after } = passage;
   const write = latestWrite(after);
   const earlier = latestWrite(before)?.operation;
   const wasDone = earlier?.request === write?.operation.request && earlier?.outcome !== 'open';
-  if (!write || wasDone || action.do === 'tell') return narrateCluster(passage);
+  if (!write || wasDone || action.do === 'tell') return narrateRaft(passage);
   // The starts of an election would displace the retry.
   const omitted = ['client.return', 'candidate', 'rival', 'split'];
   const steps =
@@ -175,7 +175,7 @@ export function narrate(passage: ClusterPassage): StepDraft[] {
 }
 
 /** Returns the servers with slow disks that the commit of the write had to count. */
-function slowCopiesOf(passage: ClusterPassage, { entries }: Write): number[] {
+function slowCopiesOf(passage: RaftPassage, { entries }: Write): number[] {
   const index = entries[0]?.index ?? Infinity;
   const commit = passage.find('raft.commit', ({ event }) => event.index >= index);
   const state = commit && passage.stateAfter(commit);
@@ -183,7 +183,7 @@ function slowCopiesOf(passage: ClusterPassage, { entries }: Write): number[] {
   return confirmed.filter((id) => (state?.nodes[id - 1]?.diskSlowTicks ?? 0) > 0);
 }
 
-function resultCode(passage: ClusterPassage, write: Write): StepDraft['code'] {
+function resultCode(passage: RaftPassage, write: Write): StepDraft['code'] {
   const { operation, entries } = write;
   if (operation.outcome !== 'open') return outcomeCode(passage, operation);
   const { nodes } = passage.after;
@@ -197,7 +197,7 @@ function resultCode(passage: ClusterPassage, write: Write): StepDraft['code'] {
 }
 
 /** Follows a write from the client to its commit, if it went straight to the leader. */
-function writeSteps(passage: ClusterPassage, write: Write): StepDraft[] | undefined {
+function writeSteps(passage: RaftPassage, write: Write): StepDraft[] | undefined {
   const { text, operation } = write;
   const [entry] = write.entries;
   const appended = passage.find('raft.append', ({ event }) => event.firstIndex === entry?.index);
@@ -260,7 +260,7 @@ function writeSteps(passage: ClusterPassage, write: Write): StepDraft[] | undefi
 }
 
 /** Tells how a write was acknowledged, if its client had to find the winner of a later election. */
-function retryResultOf(state: ClusterState, { operation, entries }: Write): StepDraft | undefined {
+function retryResultOf(state: RaftState, { operation, entries }: Write): StepDraft | undefined {
   const { outcome, attempts } = operation;
   const won = state.terms.findLast(({ leader }) => leader === attempts.at(-1)?.to);
   if (outcome !== 'ok' || attempts.length === 1 || !won || won.term === 1) return undefined;
@@ -271,7 +271,7 @@ function retryResultOf(state: ClusterState, { operation, entries }: Write): Step
   return { caption, focus: partsOf([FIRST_CLIENT, won.leader]) };
 }
 
-function resultOf(state: ClusterState, write: Write, slow: readonly number[]): StepDraft {
+function resultOf(state: RaftState, write: Write, slow: readonly number[]): StepDraft {
   const { text, operation } = write;
   const needed = majority(state.nodes.length);
   const stored = state.nodes.filter((node) => copyOn(node, write) === 'durable');

@@ -5,11 +5,11 @@ import { type clusterWorld, FIRST_CLIENT } from '../../../kit/engine.ts';
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { recorded } from '../../../kit/recorded.ts';
 import { ms } from '../../../kit/text/time.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
 import { crash, ELECT_A } from '../../../systems/raft/moves.ts';
-import type { ClusterState } from '../../../systems/raft/projection/state.ts';
-import { editedCluster, SERVERS } from '../../../systems/raft/what-if.ts';
-import { ClusterWorld } from '../../../systems/raft/world.ts';
+import type { RaftState } from '../../../systems/raft/projection/state.ts';
+import { editedRaft, SERVERS } from '../../../systems/raft/what-if.ts';
+import { RaftWorld } from '../../../systems/raft/world.ts';
 import { isOldCommitted } from './logs.ts';
 import { A_CRASHES, figureEight, LOGS, ON_A_MAJORITY } from './scenario.ts';
 
@@ -23,7 +23,7 @@ const put = (key: string) =>
     forTicks: ms(2000),
   }) as const;
 
-const serversIn = ({ nodes }: ClusterState) =>
+const serversIn = ({ nodes }: RaftState) =>
   nodes.map(({ id, machine, role, log }) => ({
     id,
     isDown: machine === 'down',
@@ -36,13 +36,13 @@ const serversIn = ({ nodes }: ClusterState) =>
  * write reaches no more servers than it must, and those that crash are the first two to receive it.
  */
 export async function replicate(copies: number, seed = 1) {
-  const run = await editedCluster({
+  const run = await editedRaft({
     file: 'engine/raft/leader.ts',
     find: 'leadership.quorum(matchOf)',
     replace: `[leadership.self, ...leadership.peers].map(matchOf).sort((a, b) => b - a)[${copies - 1}]`,
   });
   const groups = [SERVERS.slice(0, copies), SERVERS.slice(copies)];
-  const partition: ClusterAction =
+  const partition: RaftAction =
     copies < SERVERS.length ? { do: 'partition', groups } : { do: 'heal' };
   const write = [...ELECT_A, partition, { ...put('sale'), via: 1 }];
   const failover = [...write, crash(1), crash(2), { do: 'heal', forTicks: ms(2000) } as const];
@@ -68,7 +68,7 @@ export async function inherit(checksTerm: boolean) {
   const { clusterWorld: make } = await importEdited<Module>('engine/sim/cluster-world.ts', edit);
   const scenario: typeof figureEight = {
     ...figureEight,
-    create: (context) => new ClusterWorld(context, { ...LOGS, make }),
+    create: (context) => new RaftWorld(context, { ...LOGS, make }),
   };
   const before = resultOfRun(scenario, ON_A_MAJORITY).state;
   const after = serversIn(resultOfRun(scenario, [...ON_A_MAJORITY, A_CRASHES]).state);

@@ -9,7 +9,7 @@ import type { RaftLayout } from '../../../systems/raft/draw/raft-layout.ts';
 import { type Labeler, labeledView, withoutPreVotes } from '../../../systems/raft/draw/view.ts';
 import { lastIndex } from '../../../systems/raft/projection/log.ts';
 import type { NodeView } from '../../../systems/raft/projection/node.ts';
-import type { ClusterState } from '../../../systems/raft/projection/state.ts';
+import type { RaftState } from '../../../systems/raft/projection/state.ts';
 import { C } from './scenario.ts';
 import { catchUpOf, chunkOf } from './story.ts';
 
@@ -17,7 +17,7 @@ let {
   state: now,
   nowTicks,
   chunkBytes,
-}: { state: ClusterState; nowTicks: number; chunkBytes: number } = $props();
+}: { state: RaftState; nowTicks: number; chunkBytes: number } = $props();
 
 const COLUMNS_MIN = 9;
 /** The width of a snapshot or a gap of any length, in entries. */

@@ -9,12 +9,12 @@ await prepare(snapshots);
 <script lang="ts">
 import Figure from '../../../kit/ui/Figure.svelte';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
-import type { ClusterState } from '../../../systems/raft/projection/state.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { RaftState } from '../../../systems/raft/projection/state.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
 import GapScene from './GapScene.svelte';
 import { catchUpOf } from './story.ts';
 
-function buttonsOf(state: ClusterState): ActionButton<ClusterAction>[] {
+function buttonsOf(state: RaftState): ActionButton<RaftAction>[] {
   const { isCut, needsSnapshot } = catchUpOf(state);
   return [
     { label: 'Reconnect C', action: heal, unavailable: isCut ? undefined : 'C is connected.' },

@@ -5,17 +5,17 @@
 import type { Verdict } from '../../../kit/exercise/check.ts';
 import { resultOfRun } from '../../../kit/exercise/history.ts';
 import { correct, incorrect, undecided } from '../../../kit/exercise/verdicts.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
 import { lastIndex } from '../../../systems/raft/projection/log.ts';
-import type { ClusterState } from '../../../systems/raft/projection/state.ts';
-import type { ClusterResult } from '../../../systems/raft/scenario.ts';
+import type { RaftState } from '../../../systems/raft/projection/state.ts';
+import type { RaftResult } from '../../../systems/raft/scenario.ts';
 import { C, catchUp, heal, withoutCompaction, write } from './scenario.ts';
 
-type Entries = ClusterResult['entries'];
+type Entries = RaftResult['entries'];
 
 const COST_MAX_PERCENT = 50;
 
-export function catchesUpCheaply({ entries, state, history }: ClusterResult): Verdict {
+export function catchesUpCheaply({ entries, state, history }: RaftResult): Verdict {
   const isWhole = state.network.severed.length === 0;
   if (!isWhole) return undecided('C is still partitioned.');
   if (!isCaughtUp(state)) return undecided('C isn’t up to date yet.');
@@ -67,7 +67,7 @@ function bytesSent(entries: Entries): number {
 }
 
 /** Reports whether all servers have committed the same log and have the same state hash. */
-export function isCaughtUp({ nodes }: ClusterState): boolean {
+export function isCaughtUp({ nodes }: RaftState): boolean {
   const [first] = nodes;
   return nodes.every(
     ({ log, stateHash }) =>
@@ -77,4 +77,4 @@ export function isCaughtUp({ nodes }: ClusterState): boolean {
   );
 }
 
-export const SOLUTION: readonly ClusterAction[] = [...catchUp.script, write, write, write, heal];
+export const SOLUTION: readonly RaftAction[] = [...catchUp.script, write, write, write, heal];

@@ -2,9 +2,9 @@
 // entries that it missed.
 
 import { ms } from '../../../kit/text/time.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
 import { raftInvariants } from '../../../systems/raft/invariants.ts';
-import { type ClusterOptions, clusterScenario } from '../../../systems/raft/scenario.ts';
+import { type RaftScenarioOptions, raftScenario } from '../../../systems/raft/scenario.ts';
 import { STAGES, stage } from './stages.ts';
 import { LAGGARD, narrate } from './story.ts';
 
@@ -16,9 +16,9 @@ export const CHUNK_BYTES = 64;
 export const EXERCISE_CHUNK_BYTES = 256;
 
 /** Makes A the leader by expiring its timeout first. */
-const lead: ClusterAction = { do: 'clock', node: A, jumpTicks: ms(300), forTicks: ms(140) };
-export const isolate: ClusterAction = { do: 'isolate', node: C, forTicks: ms(20) };
-export const heal: ClusterAction = { do: 'heal', forTicks: ms(500) };
+const lead: RaftAction = { do: 'clock', node: A, jumpTicks: ms(300), forTicks: ms(140) };
+export const isolate: RaftAction = { do: 'isolate', node: C, forTicks: ms(20) };
+export const heal: RaftAction = { do: 'heal', forTicks: ms(500) };
 export const write = stage('Write x eight times', ms(100));
 
 const cluster = {
@@ -29,7 +29,7 @@ const cluster = {
   watch: raftInvariants(),
 } as const;
 
-export const snapshots = clusterScenario({
+export const snapshots = raftScenario({
   id: 'snapshots',
   setupCount: 1,
   ...cluster,
@@ -46,12 +46,12 @@ export const snapshots = clusterScenario({
 });
 
 /** Drops a chunk just after the network heals. */
-export const LOSE_A_CHUNK: readonly ClusterAction[] = [
+export const LOSE_A_CHUNK: readonly RaftAction[] = [
   ...snapshots.script.slice(0, -1),
   stage('Heal and lose a chunk', ms(600)),
 ];
 
-const catching: ClusterOptions = {
+const catching: RaftScenarioOptions = {
   id: 'catch-up',
   setupCount: 1,
   ...cluster,
@@ -64,9 +64,9 @@ const catching: ClusterOptions = {
   forTicks: ms(500),
 };
 
-export const catchUp = clusterScenario(catching);
+export const catchUp = raftScenario(catching);
 
 /** Returns the exercise's baseline: the same cluster without log compaction. */
 export function withoutCompaction(): typeof catchUp {
-  return clusterScenario({ ...catching, replica: { snapshotEntries: 0 } });
+  return raftScenario({ ...catching, replica: { snapshotEntries: 0 } });
 }

@@ -2,8 +2,8 @@
 // conditions instead of fixed times, so they work with any timing.
 
 import { FIRST_CLIENT, peekMessage, TICKS_PER_MS } from '../../../kit/engine.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
-import type { ClusterWorld } from '../../../systems/raft/world.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
+import type { RaftWorld } from '../../../systems/raft/world.ts';
 
 const WRITES = 8;
 const WAIT_TICKS = 2000 * TICKS_PER_MS;
@@ -14,16 +14,16 @@ export const STAGES = {
   'Write x eight times': (world) => write(world, () => 'x'),
   'Write eight new keys': (world) => write(world, (index) => `k${index}`),
   'Heal and lose a chunk': loseChunk,
-} satisfies Readonly<Record<string, (world: ClusterWorld) => void>>;
+} satisfies Readonly<Record<string, (world: RaftWorld) => void>>;
 
-export const stage = (name: keyof typeof STAGES, forTicks = 0): ClusterAction => ({
+export const stage = (name: keyof typeof STAGES, forTicks = 0): RaftAction => ({
   do: 'stage',
   stage: name,
   forTicks,
 });
 
 /** Writes sequentially until the leader has all the entries. */
-function write(world: ClusterWorld, keyOf: (index: number) => string): void {
+function write(world: RaftWorld, keyOf: (index: number) => string): void {
   const lastOf = () => {
     const [leader] = world.leaders();
     return leader === undefined ? 0 : (world.logOf(leader)?.lastIndex ?? 0);
@@ -35,7 +35,7 @@ function write(world: ClusterWorld, keyOf: (index: number) => string): void {
 }
 
 /** Waits for a chunk other than the first, and drops it. */
-function loseChunk(world: ClusterWorld): void {
+function loseChunk(world: RaftWorld): void {
   world.act({ do: 'heal' });
   const find = () =>
     world.simulator.inFlight().find(({ bytes }) => {

@@ -4,12 +4,12 @@ import type { StepDraft, StepDrafts } from '../../../kit/play/steps.ts';
 import { plural } from '../../../kit/text/format.ts';
 import { letterOf } from '../../../kit/text/nodes.ts';
 import { slowMotionMs } from '../../../kit/text/time.ts';
-import { type ClusterPassage, eventSteps, narrateCluster } from '../../../systems/raft/narrate.ts';
+import { eventSteps, narrateRaft, type RaftPassage } from '../../../systems/raft/narrate.ts';
 import { withPhrases } from '../../../systems/raft/phrases.ts';
 import { lastIndex } from '../../../systems/raft/projection/log.ts';
 import type { MessageView } from '../../../systems/raft/projection/network.ts';
 import type { NodeView } from '../../../systems/raft/projection/node.ts';
-import { type ClusterState, leadersOf, nodeOf } from '../../../systems/raft/projection/state.ts';
+import { leadersOf, nodeOf, type RaftState } from '../../../systems/raft/projection/state.ts';
 import { partsOf } from '../../../systems/raft/situation.ts';
 
 /** The server that falls behind. */
@@ -34,7 +34,7 @@ export function chunkOf({ name, note }: MessageView) {
   return { index, from, to, total };
 }
 
-export function catchUpOf(state: ClusterState): CatchUp {
+export function catchUpOf(state: RaftState): CatchUp {
   const follower = nodeOf(state, LAGGARD) as NodeView;
   const source = leadersOf(state).find(({ id }) => id !== LAGGARD) ?? (state.nodes[0] as NodeView);
   const { messages, severed } = state.network;
@@ -55,10 +55,10 @@ export function catchUpOf(state: ClusterState): CatchUp {
   };
 }
 
-export function narrate(passage: ClusterPassage): StepDrafts {
+export function narrate(passage: RaftPassage): StepDrafts {
   const { action, after } = passage;
   const { source } = catchUpOf(after);
-  if (after.violation || source.role !== 'leader') return narrateCluster(passage);
+  if (after.violation || source.role !== 'leader') return narrateRaft(passage);
   const isWrite = action.do === 'stage' && action.stage.startsWith('Write');
   const steps =
     transferSteps(passage) ?? (isWrite ? writeSteps(passage, source.id) : eventSteps(passage));
@@ -66,7 +66,7 @@ export function narrate(passage: ClusterPassage): StepDrafts {
 }
 
 /** Tells how the leader's log grew, and how a snapshot replaced part of it. */
-function writeSteps(passage: ClusterPassage, leader: number): StepDrafts {
+function writeSteps(passage: RaftPassage, leader: number): StepDrafts {
   const compacted = passage.all('raft.compact').findLast(({ node }) => node === leader);
   const appended = passage.find('raft.append', ({ node }) => node === leader);
   const name = letterOf(leader);
@@ -94,7 +94,7 @@ function writeSteps(passage: ClusterPassage, leader: number): StepDrafts {
 }
 
 /** Tells how a whole snapshot reached C, if one did. */
-function transferSteps(passage: ClusterPassage): StepDrafts | undefined {
+function transferSteps(passage: RaftPassage): StepDrafts | undefined {
   const install = passage.find('raft.snapshot.install', ({ node }) => node === LAGGARD);
   const chunks = passage
     .all('raft.snapshot.send')
@@ -156,7 +156,7 @@ function transferSteps(passage: ClusterPassage): StepDrafts | undefined {
 }
 
 /** Tells why the leader sends its `first` chunk. */
-function gapStep(passage: ClusterPassage, first: ClusterPassage['entries'][number]): StepDraft {
+function gapStep(passage: RaftPassage, first: RaftPassage['entries'][number]): StepDraft {
   const { follower, source } = catchUpOf(passage.stateAfter(first));
   const wasSending = catchUpOf(passage.before).source.peers.some(
     ({ peer, state }) => peer === LAGGARD && state === 'snapshot',

@@ -6,9 +6,9 @@ import Figure from '../../../kit/ui/Figure.svelte';
 import LogMap from '../../../systems/raft/draw/logs/LogMap.svelte';
 import RaftCluster from '../../../systems/raft/draw/RaftCluster.svelte';
 import { fullView } from '../../../systems/raft/draw/view.ts';
-import type { ClusterScenario } from '../../../systems/raft/scenario.ts';
+import type { RaftScenario } from '../../../systems/raft/scenario.ts';
 
-let { player }: { player: PlayerOf<ClusterScenario> } = $props();
+let { player }: { player: PlayerOf<RaftScenario> } = $props();
 
 function actions() {
   const last = player.entries.at(-1)?.event;

@@ -9,7 +9,7 @@ import { scriptOf } from '../../../kit/play/history.ts';
 import { figureOfLink } from '../../../kit/play/link-figure.ts';
 import { Player, type PlayerOf } from '../../../kit/play/player.svelte.ts';
 import SelectField from '../../../kit/ui/SelectField.svelte';
-import type { ClusterScenario } from '../../../systems/raft/scenario.ts';
+import type { RaftScenario } from '../../../systems/raft/scenario.ts';
 import { bugScenario } from './bug-scenario.ts';
 import { BUGS, type Bug, RULES, type RuleId } from './bugs.ts';
 import FailingRun from './FailingRun.svelte';
@@ -33,7 +33,7 @@ let isWorking = $state(false);
 let status = $state(NOT_TRIED);
 let found: Found | undefined = $state.raw();
 let named: RuleId | undefined = $state();
-let shown: { readonly make: MakeSwarm; readonly player: PlayerOf<ClusterScenario> } | undefined =
+let shown: { readonly make: MakeSwarm; readonly player: PlayerOf<RaftScenario> } | undefined =
   $state.raw();
 const nextSeed = $derived(found ? found.seed + 1 : bug.firstSeed);
 const worker = new WorkerClient<Calls, string>(

@@ -1,13 +1,13 @@
 // The exercise's scenario, which stops at the first violation.
 
 import { drawSwarm, nameSent, TICKS_PER_MS } from '../../../kit/engine.ts';
-import { type ClusterScenario, clusterScenario } from '../../../systems/raft/scenario.ts';
+import { type RaftScenario, raftScenario } from '../../../systems/raft/scenario.ts';
 import { type MakeSwarm, SWARMS } from './search.ts';
 import { watchSymptoms } from './symptoms.ts';
 
-export function bugScenario(id: string, make: MakeSwarm): ClusterScenario {
+export function bugScenario(id: string, make: MakeSwarm): RaftScenario {
   const { everything } = SWARMS;
-  return clusterScenario({
+  return raftScenario({
     id,
     servers: everything.servers,
     clients: everything.clients + 1,

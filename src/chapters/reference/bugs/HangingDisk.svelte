@@ -1,10 +1,10 @@
 <script lang="ts">
 // Figure: a past bug in which a leader with a hung disk blocks its clients.
-import ClusterFigure from '../../../systems/raft/draw/RaftFigure.svelte';
+import RaftFigure from '../../../systems/raft/draw/RaftFigure.svelte';
 import { hangingDisk } from './hanging-disk.ts';
 </script>
 
-<ClusterFigure
+<RaftFigure
   scenario={hangingDisk}
   question="Two of three servers are healthy. Why does the client get no response?"
 />

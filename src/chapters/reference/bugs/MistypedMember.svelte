@@ -1,7 +1,7 @@
 <script lang="ts">
 // Figure: a past bug in which a membership change can never commit.
-import ClusterFigure from '../../../systems/raft/draw/RaftFigure.svelte';
+import RaftFigure from '../../../systems/raft/draw/RaftFigure.svelte';
 import { mistypedMember } from './mistyped-member.ts';
 </script>
 
-<ClusterFigure scenario={mistypedMember} question="A and B are healthy. Why can’t they commit?" />
+<RaftFigure scenario={mistypedMember} question="A and B are healthy. Why can’t they commit?" />

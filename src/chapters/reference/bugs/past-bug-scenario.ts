@@ -10,11 +10,11 @@ import {
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../../kit/engine.ts';
-import type { ClusterAction } from '../../../systems/raft/actions.ts';
+import type { RaftAction } from '../../../systems/raft/actions.ts';
 import {
-  type ClusterOptions,
-  type ClusterScenario,
-  clusterScenario,
+  type RaftScenario,
+  type RaftScenarioOptions,
+  raftScenario,
 } from '../../../systems/raft/scenario.ts';
 
 const isUnanswered = ({ event }: Recorded<WorldEvent>) =>
@@ -24,7 +24,7 @@ const THREE = { ...SWARM_SCENARIOS.get('raft-3')!, clients: 1 };
 
 export const CLIENT = 100;
 
-export const put = (value: string, forMs: number): ClusterAction => ({
+export const put = (value: string, forMs: number): RaftAction => ({
   do: 'put',
   client: CLIENT,
   key: 'x',
@@ -33,18 +33,18 @@ export const put = (value: string, forMs: number): ClusterAction => ({
 });
 
 /** Three servers elect A and perform a write. */
-export const START: readonly ClusterAction[] = [
+export const START: readonly RaftAction[] = [
   { do: 'run', ticks: 400 * TICKS_PER_MS },
   put('1', 50),
 ];
 
-export interface PastBugOptions extends Pick<ClusterOptions, 'id' | 'script' | 'opening'> {
+export interface PastBugOptions extends Pick<RaftScenarioOptions, 'id' | 'script' | 'opening'> {
   /** Creates a world on the engine with the bug. */
   readonly make: typeof swarmWorld;
 }
 
-export function pastBugScenario({ make, ...options }: PastBugOptions): ClusterScenario {
-  return clusterScenario({
+export function pastBugScenario({ make, ...options }: PastBugOptions): RaftScenario {
+  return raftScenario({
     ...options,
     seed: 6, // A becomes leader, and followers redirect clients to it
     servers: THREE.servers,

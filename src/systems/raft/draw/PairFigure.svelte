@@ -4,7 +4,7 @@ import type { Snippet } from 'svelte';
 import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import type { PairScenario, Side } from '../pair.ts';
-import type { ClusterState } from '../projection/state.ts';
+import type { RaftState } from '../projection/state.ts';
 
 interface Props {
   scenario: PairScenario;
@@ -12,7 +12,7 @@ interface Props {
   question: string;
   storyPresses?: number;
   /** Draws one cluster. */
-  cluster: Snippet<[player: PlayerOf<PairScenario>, side: Side, state: ClusterState]>;
+  cluster: Snippet<[player: PlayerOf<PairScenario>, side: Side, state: RaftState]>;
 }
 let { scenario, names, question, storyPresses, cluster }: Props = $props();
 

@@ -1,15 +1,15 @@
 <script lang="ts">
-// A HistoryExercise that is solved in a ClusterFigure.
+// A HistoryExercise that is solved in a RaftFigure.
 import type { ComponentProps } from 'svelte';
 import type { WorldEvent } from '../../../kit/engine.ts';
 import HistoryExercise from '../../../kit/exercise/HistoryExercise.svelte';
-import type { ClusterAction } from '../actions.ts';
-import type { ClusterState } from '../projection/state.ts';
-import type { ClusterWorld } from '../world.ts';
-import ClusterFigure from './RaftFigure.svelte';
+import type { RaftAction } from '../actions.ts';
+import type { RaftState } from '../projection/state.ts';
+import type { RaftWorld } from '../world.ts';
+import RaftFigure from './RaftFigure.svelte';
 
-type Exercise = typeof HistoryExercise<ClusterWorld, ClusterAction, ClusterState, WorldEvent>;
-type FigureProps = ComponentProps<typeof ClusterFigure>;
+type Exercise = typeof HistoryExercise<RaftWorld, RaftAction, RaftState, WorldEvent>;
+type FigureProps = ComponentProps<typeof RaftFigure>;
 
 interface Props
   extends Omit<ComponentProps<Exercise>, 'arena'>, Pick<FigureProps, 'question' | 'opening'> {
@@ -20,7 +20,7 @@ let { question, opening, figure, ...exercise }: Props = $props();
 
 <HistoryExercise {...exercise}>
   {#snippet arena(player)}
-    <ClusterFigure
+    <RaftFigure
       scenario={exercise.scenario}
       {player}
       {question}

@@ -6,7 +6,7 @@ export type TabId = 'ring' | 'space-time' | 'logs' | 'clients';
 // A cluster figure with several views ("tabs") on one timeline: ring, space-time diagram, logs and
 // client history. All views share one selection, and the actions for the selection appear next to it.
 //
-//     <ClusterFigure scenario={election} question="Who leads, and who says so?" />
+//     <RaftFigure scenario={election} question="Who leads, and who says so?" />
 //
 // A chapter's first figure passes `opening`, a simpler drawing, and a few `openingButtons`. The
 // scenario's full row of buttons then appears with the other tabs.
@@ -25,21 +25,21 @@ import type { Button } from '../../../kit/ui/Actions.svelte';
 import Figure from '../../../kit/ui/Figure.svelte';
 import Lazy from '../../../kit/ui/Lazy.svelte';
 import { Player, type PlayerOf } from '../../../kit/play/player.svelte.ts';
-import type { ClusterState } from '../projection/state.ts';
-import type { ClusterAction } from '../actions.ts';
+import type { RaftState } from '../projection/state.ts';
+import type { RaftAction } from '../actions.ts';
 import { beforeActing, buttonsFor } from './selection-buttons.ts';
 import SelectionPanel from './SelectionPanel.svelte';
 import Violation from './Violation.svelte';
-import type { ClusterScenario } from '../scenario.ts';
+import type { RaftScenario } from '../scenario.ts';
 import { fullView } from './view.ts';
 
-type ClusterPlayer = PlayerOf<ClusterScenario>;
+type RaftPlayer = PlayerOf<RaftScenario>;
 
 interface Props {
-  scenario: ClusterScenario;
+  scenario: RaftScenario;
   question: string;
   id?: string;
-  player?: ClusterPlayer;
+  player?: RaftPlayer;
   /** The first tab. */
   stage?: TabId;
   /** Defaults to all tabs that apply to the scenario. */
@@ -47,14 +47,14 @@ interface Props {
   /** The virtual time that runs after an action on a server or message. */
   forTicks?: number;
   /** A drawing that replaces `stage` as the first tab, and the label of that tab. */
-  opening?: Snippet<[ClusterPlayer]>;
+  opening?: Snippet<[RaftPlayer]>;
   openingLabel?: string;
   /** Replaces the scenario's buttons beside `opening` or, with `controls`, in every tab. */
-  openingButtons?: (state: ClusterState, player: ClusterPlayer) => readonly Button<ClusterAction>[];
+  openingButtons?: (state: RaftState, player: RaftPlayer) => readonly Button<RaftAction>[];
   /** Settings that follow the buttons. */
   controls?: Snippet;
   /** Content next to the ring, above the selection. Defaults to the term tape. */
-  beside?: Snippet<[ClusterPlayer]> | undefined;
+  beside?: Snippet<[RaftPlayer]> | undefined;
   /** See Figure.svelte. */
   storyPresses?: number;
   hasStory?: boolean;
@@ -100,13 +100,13 @@ function onselect(selection: Selection | undefined): void {
 }
 
 /** Performs an action at the cursor, or just after the send if its message has already arrived. */
-function act(action: ClusterAction): void {
+function act(action: RaftAction): void {
   const cursor = beforeActing(player.state, player.cursor, action);
   if (cursor !== player.cursor) player.seek(cursor);
   player.act(action);
 }
 
-function actionOf(key: string): ClusterAction | undefined {
+function actionOf(key: string): RaftAction | undefined {
   const presets = player.buttons.filter(
     ({ action }) => action.do === 'tell' || action.do === 'stage',
   );
@@ -127,7 +127,7 @@ function onkeydown(event: KeyboardEvent): void {
   act(action);
 }
 
-const bodies: Readonly<Record<TabId, Snippet<[ClusterPlayer]>>> = {
+const bodies: Readonly<Record<TabId, Snippet<[RaftPlayer]>>> = {
   ring,
   'space-time': spaceTime,
   logs,
@@ -161,7 +161,7 @@ const otherTabs = $derived(
   />
 </div>
 
-{#snippet ring(player: ClusterPlayer)}
+{#snippet ring(player: RaftPlayer)}
   {const { violation } = $derived(player.state)}
   <div class="ring-and-words">
     <RaftCluster
@@ -190,7 +190,7 @@ const otherTabs = $derived(
   </div>
 {/snippet}
 
-{#snippet spaceTime(player: ClusterPlayer)}
+{#snippet spaceTime(player: RaftPlayer)}
   <Lazy
     load={() => import('./SpaceTime.svelte')}
     props={{ state: player.state, nowTicks: player.nowTicks, selected, onselect }}
@@ -198,11 +198,11 @@ const otherTabs = $derived(
   <SelectionPanel {player} state={player.state} {selected} {forTicks} {act} />
 {/snippet}
 
-{#snippet logs(player: ClusterPlayer)}
+{#snippet logs(player: RaftPlayer)}
   <LogMap {player} />
 {/snippet}
 
-{#snippet clients(player: ClusterPlayer)}
+{#snippet clients(player: RaftPlayer)}
   {const { operations, clients: all, nowTicks } = $derived(player.state)}
   <div class="ui-stack">
     <Lazy

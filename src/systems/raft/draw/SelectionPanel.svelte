@@ -4,18 +4,18 @@
 import type { AnyPlayer } from '../../../kit/play/player.svelte.ts';
 import { letterOf, msText } from '../../../kit/text/nodes.ts';
 import Actions from '../../../kit/ui/Actions.svelte';
-import type { ClusterAction } from '../actions.ts';
+import type { RaftAction } from '../actions.ts';
 import { nodeText } from '../labels.ts';
-import { type ClusterState, nodeOf } from '../projection/state.ts';
+import { nodeOf, type RaftState } from '../projection/state.ts';
 import type { Selection } from './selection.ts';
 import { buttonsFor } from './selection-buttons.ts';
 
 interface Props {
   player: AnyPlayer;
-  state: ClusterState;
+  state: RaftState;
   selected: Selection | undefined;
   forTicks: number;
-  act: (action: ClusterAction) => void;
+  act: (action: RaftAction) => void;
   /** Shown while nothing is selected. */
   advice?: string;
 }

@@ -5,9 +5,9 @@ import type { PlayerOf } from '../../../kit/play/player.svelte.ts';
 import type { ActionButton } from '../../../kit/play/scenario.ts';
 import { letterOf } from '../../../kit/text/nodes.ts';
 import Actions from '../../../kit/ui/Actions.svelte';
-import type { ClusterAction } from '../actions.ts';
-import type { ClusterState } from '../projection/state.ts';
-import type { ClusterScenario } from '../scenario.ts';
+import type { RaftAction } from '../actions.ts';
+import type { RaftState } from '../projection/state.ts';
+import type { RaftScenario } from '../scenario.ts';
 import type { Selection } from './selection.ts';
 
 /** The props that a drawing passes on to its RaftCluster. */
@@ -18,8 +18,8 @@ interface Selecting {
 }
 
 interface Props {
-  player: PlayerOf<ClusterScenario>;
-  buttonsOf: (state: ClusterState, node: number) => readonly ActionButton<ClusterAction>[];
+  player: PlayerOf<RaftScenario>;
+  buttonsOf: (state: RaftState, node: number) => readonly ActionButton<RaftAction>[];
   drawing: Snippet<[Selecting]>;
 }
 let { player, buttonsOf, drawing }: Props = $props();

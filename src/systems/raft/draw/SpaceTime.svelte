@@ -9,13 +9,13 @@
 import '../../../kit/styles/messages.css';
 import { type Snippet, untrack } from 'svelte';
 import { isClient, letterOf } from '../../../kit/text/nodes.ts';
-import type { ClusterState } from '../projection/state.ts';
+import type { RaftState } from '../projection/state.ts';
 import SpaceTimeSheet from './SpaceTimeSheet.svelte';
 import type { Selection } from './selection.ts';
 import { lanePlace, MessageLayout, RULER, type Sheet, sheetSize } from './space-time.ts';
 
 interface Props {
-  state: ClusterState;
+  state: RaftState;
   nowTicks: number;
   /** Length of the visible time window. */
   windowTicks?: number;

@@ -6,7 +6,7 @@ import { nearestLine } from '../../../kit/draw/nearest-line.ts';
 import { rove } from '../../../kit/draw/roving.ts';
 import { messageText } from '../labels.ts';
 import type { MessageView } from '../projection/network.ts';
-import type { ClusterState } from '../projection/state.ts';
+import type { RaftState } from '../projection/state.ts';
 import type { Selection } from './selection.ts';
 import {
   bandsOf,
@@ -20,7 +20,7 @@ import {
 interface Props {
   sheet: Sheet;
   layout: MessageLayout;
-  cluster: ClusterState;
+  cluster: RaftState;
   messages: readonly MessageView[];
   nowTicks: number;
   /** The time interval that is laid out. */

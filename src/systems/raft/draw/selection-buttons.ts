@@ -1,13 +1,13 @@
 // The actions available for the selected server or message.
 
 import type { ActionButton } from '../../../kit/play/scenario.ts';
-import { type ClusterAction, VIOLATED } from '../actions.ts';
+import { type RaftAction, VIOLATED } from '../actions.ts';
 import type { MessageView } from '../projection/network.ts';
 import type { NodeView } from '../projection/node.ts';
-import { type ClusterState, nodeOf } from '../projection/state.ts';
+import { nodeOf, type RaftState } from '../projection/state.ts';
 import type { Selection } from './selection.ts';
 
-export interface KeyedButton extends ActionButton<ClusterAction> {
+export interface KeyedButton extends ActionButton<RaftAction> {
   /** Shorter than the action's own label, because the panel already names the target. */
   readonly label: string;
   /** The keyboard shortcut. */
@@ -78,9 +78,9 @@ function messageButtons(message: MessageView, forTicks: number): KeyedButton[] {
  * message that has already arrived; then it is just after the send.
  */
 export function beforeActing(
-  { network: { messages } }: ClusterState,
+  { network: { messages } }: RaftState,
   cursor: number,
-  action: ClusterAction,
+  action: RaftAction,
 ): number {
   if (!('message' in action)) return cursor;
   const message = messages.find(({ id }) => id === action.message);
@@ -89,7 +89,7 @@ export function beforeActing(
 
 /** Lists the actions for the selection. There are none once a violation has stopped the world. */
 export function buttonsFor(
-  state: ClusterState,
+  state: RaftState,
   selected: Selection | undefined,
   forTicks: number,
 ): KeyedButton[] {
@@ -100,7 +100,7 @@ export function buttonsFor(
 }
 
 function allButtonsFor(
-  state: ClusterState,
+  state: RaftState,
   selected: Selection | undefined,
   forTicks: number,
 ): KeyedButton[] {

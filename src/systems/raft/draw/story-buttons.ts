@@ -2,16 +2,16 @@
 
 import type { AnyPlayer } from '../../../kit/play/player.svelte.ts';
 import type { Button } from '../../../kit/ui/Actions.svelte';
-import type { ClusterAction } from '../actions.ts';
+import type { RaftAction } from '../actions.ts';
 
 export interface Move {
   readonly label: string;
   /** The story from its start to the end of this move. Moves of equal length are alternatives. */
-  readonly actions: readonly ClusterAction[];
+  readonly actions: readonly RaftAction[];
 }
 
 /** Offers the next moves. After an ending, it offers the other endings and a fresh start. */
-export function storyButtons(player: AnyPlayer, moves: readonly Move[]): Button<ClusterAction>[] {
+export function storyButtons(player: AnyPlayer, moves: readonly Move[]): Button<RaftAction>[] {
   const { spans, history } = player.run;
   const begun = spans.filter(({ first }) => first < player.cursor).length;
   const next = moves.find(({ actions }) => actions.length > begun) ?? moves.at(-1);

@@ -4,7 +4,7 @@ import { letterOf, nameOf } from '../../../kit/text/nodes.ts';
 import { faultText, isLearner, messageText, nodeText, operationText } from '../labels.ts';
 import type { MessageView } from '../projection/network.ts';
 import type { NodeView } from '../projection/node.ts';
-import type { ClusterState } from '../projection/state.ts';
+import type { RaftState } from '../projection/state.ts';
 import { confirmsEntries } from '../scene.ts';
 import {
   type DrawnClient,
@@ -15,13 +15,13 @@ import {
 } from './raft-view.ts';
 
 /** Returns a message's label, an empty string to draw it as a dot, or undefined to hide it. */
-export type Labeler = (message: MessageView, state: ClusterState) => string | undefined;
+export type Labeler = (message: MessageView, state: RaftState) => string | undefined;
 
 const STAGES = { open: 'waiting', ok: 'done', failed: 'failed', unknown: 'gave up' } as const;
 const TONES = { open: undefined, ok: 'success', failed: 'trouble', unknown: 'trouble' } as const;
 
 /** Returns a view with only the messages in flight that `labelOf` selects, for an opening figure. */
-export function labeledView(state: ClusterState, labelOf: Labeler): RaftView {
+export function labeledView(state: RaftState, labelOf: Labeler): RaftView {
   const messages = state.network.messages.flatMap((message) => {
     const label = message.fate === 'flying' ? labelOf(message, state) : undefined;
     return label === undefined ? [] : { ...message, label };
@@ -30,7 +30,7 @@ export function labeledView(state: ClusterState, labelOf: Labeler): RaftView {
 }
 
 /** Shows pre-candidates as followers, for a drawing in which only real elections matter. */
-export function withoutPreVotes(state: ClusterState): ClusterState {
+export function withoutPreVotes(state: RaftState): RaftState {
   const nodes = state.nodes.map(
     (node): NodeView => (node.role === 'pre-candidate' ? { ...node, role: 'follower' } : node),
   );
@@ -38,7 +38,7 @@ export function withoutPreVotes(state: ClusterState): ClusterState {
 }
 
 /** Returns a view with every message in flight, and those that have just been dropped. */
-export function fullView(state: ClusterState): RaftView {
+export function fullView(state: RaftState): RaftView {
   const messages = state.network.messages.flatMap((message) => {
     const { fate, endedAtTicks = 0 } = message;
     const lostAtTicks = fate === 'dropped' ? endedAtTicks : undefined;
@@ -51,7 +51,7 @@ export function fullView(state: ClusterState): RaftView {
 }
 
 /** The labels are short, because twenty messages may be in flight at once. */
-export function shortLabel(message: MessageView, state: ClusterState): string {
+export function shortLabel(message: MessageView, state: RaftState): string {
   const { kind, name, note, isReply } = message;
   if (kind === 'heartbeat') return '';
   if (name === 'append') return 'entry';
@@ -62,7 +62,7 @@ export function shortLabel(message: MessageView, state: ClusterState): string {
   return isReply ? '' : name;
 }
 
-function viewWith(state: ClusterState, messages: readonly DrawnMessage[]): RaftView {
+function viewWith(state: RaftState, messages: readonly DrawnMessage[]): RaftView {
   return {
     servers: state.nodes.map(serverOf),
     clients: state.clients.map((id) => clientOf(state, id)),
@@ -105,7 +105,7 @@ function statusOf(node: NodeView): string {
 }
 
 /** A client shows its latest call. */
-function clientOf({ operations }: ClusterState, id: number): DrawnClient {
+function clientOf({ operations }: RaftState, id: number): DrawnClient {
   const name = nameOf(id);
   const latest = operations.findLast(({ client }) => client === id);
   if (!latest) return { id, name, call: '', stage: 'idle' };

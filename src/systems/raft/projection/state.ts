@@ -1,7 +1,7 @@
 // Projects simulation events into a cluster's state: servers, network and client operations.
 // RaftCluster, SpaceTime, LogMap, TermTape and ClientHistory draw this state.
 //
-//     const { initial, project } = clusterProjection({ servers: [1, 2, 3], clients: [100] });
+//     const { initial, project } = raftProjection({ servers: [1, 2, 3], clients: [100] });
 //     state = project(state, entry)
 //
 // 1. States are immutable plain data. Unchanged parts keep their identity, so a drawing can compare
@@ -54,7 +54,7 @@ export interface ViolationView {
   readonly entries: readonly number[];
 }
 
-export interface ClusterState {
+export interface RaftState {
   readonly nowTicks: number;
   /** All nodes in ID order, including those that have not started yet. */
   readonly nodes: readonly NodeView[];
@@ -67,7 +67,7 @@ export interface ClusterState {
   readonly violation: ViolationView | undefined;
 }
 
-export interface ClusterMembers {
+export interface RaftMembers {
   readonly servers: readonly number[];
   readonly clients?: readonly number[];
 }
@@ -75,11 +75,11 @@ export interface ClusterMembers {
 export const COMMANDS_MAX = 120;
 
 /** Returns the initial state and the projection function. */
-export function clusterProjection({ servers, clients = [] }: ClusterMembers): {
-  initial: ClusterState;
-  project: (state: ClusterState, entry: Recorded<WorldEvent>) => ClusterState;
+export function raftProjection({ servers, clients = [] }: RaftMembers): {
+  initial: RaftState;
+  project: (state: RaftState, entry: Recorded<WorldEvent>) => RaftState;
 } {
-  const initial: ClusterState = {
+  const initial: RaftState = {
     nowTicks: 0,
     nodes: servers.map(newNode),
     clients,
@@ -90,16 +90,16 @@ export function clusterProjection({ servers, clients = [] }: ClusterMembers): {
     received: undefined,
     violation: undefined,
   };
-  return { initial, project: projectCluster };
+  return { initial, project };
 }
 
 /** Returns the node with this ID. */
-export function nodeOf({ nodes }: ClusterState, id: number): NodeView | undefined {
+export function nodeOf({ nodes }: RaftState, id: number): NodeView | undefined {
   return nodes.find((node) => node.id === id);
 }
 
 /** Returns the running nodes that claim leadership, newest term first. */
-export function leadersOf({ nodes }: ClusterState): NodeView[] {
+export function leadersOf({ nodes }: RaftState): NodeView[] {
   const leaders = nodes.filter(({ role, machine }) => role === 'leader' && isRunning(machine));
   return leaders.sort((a, b) => b.term - a.term);
 }
@@ -108,7 +108,7 @@ function isRunning(machine: NodeView['machine']): boolean {
   return machine === 'up' || machine === 'paused';
 }
 
-function projectCluster(before: ClusterState, entry: Recorded<WorldEvent>): ClusterState {
+function project(before: RaftState, entry: Recorded<WorldEvent>): RaftState {
   const { event, node, timeTicks } = entry;
   const state = before.nowTicks === timeTicks ? before : { ...before, nowTicks: timeTicks };
   const family = event.type.slice(0, event.type.indexOf('.'));
@@ -132,10 +132,10 @@ function projectCluster(before: ClusterState, entry: Recorded<WorldEvent>): Clus
 }
 
 function networkEvent(
-  state: ClusterState,
+  state: RaftState,
   event: SimEvent,
   { timeTicks, index }: Recorded<WorldEvent>,
-): ClusterState {
+): RaftState {
   const sent = event.type === 'net.send' ? event : undefined;
   const request =
     sent?.name === 'request'
@@ -159,11 +159,11 @@ function violationOf({ invariant, message, entries }: ViolationView): ViolationV
 }
 
 function changeNode(
-  state: ClusterState,
+  state: RaftState,
   id: number,
   nowTicks: number,
   to: (node: NodeView) => NodeView,
-): ClusterState {
+): RaftState {
   const at = state.nodes.findIndex((node) => node.id === id);
   const before = state.nodes[at];
   if (!before) return state;
@@ -220,12 +220,7 @@ function clockSet(node: NodeView, ratePpm: number, jumpTicks: number, nowTicks: 
   return { ...after, timer: { ...timer, endsAtTicks } };
 }
 
-function raftEvent(
-  state: ClusterState,
-  event: RaftEvent,
-  id: number,
-  nowTicks: number,
-): ClusterState {
+function raftEvent(state: RaftState, event: RaftEvent, id: number, nowTicks: number): RaftState {
   const kindOf = (index: number, term: number) => kindIn(state, index, term);
   const after = changeNode(state, id, nowTicks, (node) =>
     projectRaft(node, event, nowTicks, kindOf),
@@ -238,7 +233,7 @@ function raftEvent(
 }
 
 function projectTerms(
-  state: ClusterState,
+  state: RaftState,
   event: RaftEvent,
   id: number,
   nowTicks: number,
@@ -254,7 +249,7 @@ function projectTerms(
 }
 
 /** Looks up an entry's kind in any server's log. */
-function kindIn({ nodes }: ClusterState, index: number, term: number): EntryKind {
+function kindIn({ nodes }: RaftState, index: number, term: number): EntryKind {
   for (const { log } of nodes) {
     const entry = entryAt(log, index);
     if (entry?.term === term) return entry.kind;
@@ -263,11 +258,11 @@ function kindIn({ nodes }: ClusterState, index: number, term: number): EntryKind
 }
 
 function replicaEvent(
-  before: ClusterState,
+  before: RaftState,
   event: ReplicaEvent,
   node: number,
   nowTicks: number,
-): ClusterState {
+): RaftState {
   const operations = projectClients(before.operations, event, node, nowTicks);
   const state = operations === before.operations ? before : { ...before, operations };
   if (event.type === 'replica.restore')
@@ -287,11 +282,11 @@ function applied(node: NodeView, index: number, stateHash: number): NodeView {
 
 /** Labels new entries with the request, which a leader appends in the step that received it. */
 function withRequestLabels(
-  state: ClusterState,
+  state: RaftState,
   { firstIndex, terms, kinds }: Extract<RaftEvent, { type: 'raft.append' }>,
   id: number,
   nowTicks: number,
-): ClusterState {
+): RaftState {
   const { received } = state;
   if (received?.node !== id || received.atTicks !== nowTicks) return state;
   if (kinds.length !== 1 || kinds[0] !== 'command') return state;
@@ -303,7 +298,7 @@ function withRequestLabels(
 
 function commandOf(
   event: Extract<ReplicaEvent, { type: 'replica.apply' }>,
-  { operations }: ClusterState,
+  { operations }: RaftState,
 ): CommandView {
   const { index, term, call, client, request, duplicate } = event;
   const operation = operations.findLast((one) => one.client === client && one.request === request);

@@ -1,14 +1,14 @@
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
 import { SOLUTION, splitsThrice } from '../../../../src/chapters/distribution/election/check.ts';
 import { latency, threeSplits } from '../../../../src/chapters/distribution/election/scenario.ts';
-import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../../src/systems/raft/actions.ts';
 import { answers, byRun } from './table.ts';
 
-const run = (ms: number): ClusterAction => ({ do: 'run', ticks: ms * TICKS_PER_MS });
+const run = (ms: number): RaftAction => ({ do: 'run', ticks: ms * TICKS_PER_MS });
 const slow = latency(150, 300);
 const splitting = byRun(threeSplits, splitsThrice);
 
-export const splits = answers<readonly ClusterAction[]>({
+export const splits = answers<readonly RaftAction[]>({
   id: 'election/three-splits',
   judge: (actions) => splitting([...threeSplits.script, ...actions]),
   right: {

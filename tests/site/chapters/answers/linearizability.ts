@@ -8,18 +8,18 @@ import {
   breakLease,
   SLOW_PPM,
 } from '../../../../src/chapters/distribution/linearizability/lease-scenario.ts';
-import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../../src/systems/raft/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const forTicks = 450 * TICKS_PER_MS;
-const run: ClusterAction = { do: 'run', ticks: forTicks };
-const slow = (node: number): ClusterAction => ({ do: 'clock', node, ratePpm: SLOW_PPM });
-const isolate: ClusterAction = { do: 'isolate', node: EXERCISE_LEADER, forTicks };
-const put: ClusterAction = { do: 'put', client: 100, key: 'x', value: '3', forTicks };
-const get: ClusterAction = { do: 'get', client: 101, key: 'x', forTicks };
+const run: RaftAction = { do: 'run', ticks: forTicks };
+const slow = (node: number): RaftAction => ({ do: 'clock', node, ratePpm: SLOW_PPM });
+const isolate: RaftAction = { do: 'isolate', node: EXERCISE_LEADER, forTicks };
+const put: RaftAction = { do: 'put', client: 100, key: 'x', value: '3', forTicks };
+const get: RaftAction = { do: 'get', client: 101, key: 'x', forTicks };
 const judging = byRun(breakLease, breaksLease);
 
-export const breaks = answers<readonly ClusterAction[]>({
+export const breaks = answers<readonly RaftAction[]>({
   id: 'linearizability/break-a-lease',
   judge: (actions) => judging([...breakLease.script, ...actions]),
   right: {

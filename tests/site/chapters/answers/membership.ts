@@ -1,18 +1,18 @@
 import { SOLUTION, twoLeaders } from '../../../../src/chapters/distribution/membership/check.ts';
 import { byHand } from '../../../../src/chapters/distribution/membership/scenario.ts';
-import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../../src/systems/raft/actions.ts';
 import { answers, byRun } from './table.ts';
 
 /** `A loses patience`, `A to B arrives`, as the buttons say. */
 const moves = (...names: string[]) =>
-  names.map((name): ClusterAction => {
+  names.map((name): RaftAction => {
     const move =
       name.length === 1 ? `${name} loses patience` : `${name.replace('>', ' to ')} arrives`;
     return { do: 'stage', stage: move };
   });
 const judging = byRun(byHand, twoLeaders);
 
-export const leadsInOneTerm = answers<readonly ClusterAction[]>({
+export const leadsInOneTerm = answers<readonly RaftAction[]>({
   id: 'membership/two-leaders',
   judge: (actions) => judging([...byHand.script, ...actions]),
   right: {

@@ -1,25 +1,25 @@
 import { SOLUTION, twoInOneTerm } from '../../../../src/chapters/distribution/real-log/check.ts';
 import { A, B, C, twoLeaders } from '../../../../src/chapters/distribution/real-log/scenario.ts';
-import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../../src/systems/raft/actions.ts';
 import { answers, byRun } from './table.ts';
 
-const run: ClusterAction = { do: 'run', ticks: 400_000 };
-const isolate = (node: number): ClusterAction => ({ do: 'isolate', node, forTicks: 400_000 });
-const crash = (node: number): ClusterAction => ({
+const run: RaftAction = { do: 'run', ticks: 400_000 };
+const isolate = (node: number): RaftAction => ({ do: 'isolate', node, forTicks: 400_000 });
+const crash = (node: number): RaftAction => ({
   do: 'crash',
   node,
   survive: 'nothing',
   forTicks: 60_000,
 });
-const restart = (node: number): ClusterAction => ({ do: 'restart', node, forTicks: 400_000 });
-const part = (...groups: number[][]): ClusterAction => ({
+const restart = (node: number): RaftAction => ({ do: 'restart', node, forTicks: 400_000 });
+const part = (...groups: number[][]): RaftAction => ({
   do: 'partition',
   groups,
   forTicks: 400_000,
 });
 const judging = byRun(twoLeaders, twoInOneTerm);
 
-export const leadsTwice = answers<readonly ClusterAction[]>({
+export const leadsTwice = answers<readonly RaftAction[]>({
   id: 'real-log/two-leaders',
   judge: (actions) => judging([...twoLeaders.script, ...actions]),
   right: {

@@ -10,7 +10,7 @@ import {
   LOSE_STEP_TICKS,
   loseOne,
 } from '../../../../src/chapters/distribution/replication/scenario.ts';
-import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../../src/systems/raft/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const [A, B, C, D, E] = [1, 2, 3, 4, 5];
@@ -18,24 +18,24 @@ const [A, B, C, D, E] = [1, 2, 3, 4, 5];
 /** Returns the actions of the figure's buttons, each followed by its playback time. */
 const hands = (forTicks: number) => {
   const to = (verb: 'crash' | 'restart' | 'isolate') => (node: number) =>
-    ({ do: verb, node, forTicks }) as ClusterAction;
+    ({ do: verb, node, forTicks }) as RaftAction;
   const call = { client: FIRST_CLIENT, key: 'x', forTicks };
   return {
     crash: to('crash'),
     restart: to('restart'),
     isolate: to('isolate'),
-    put: (value = '1'): ClusterAction => ({ do: 'put', value, ...call }),
-    get: { do: 'get', ...call } as ClusterAction,
-    heal: { do: 'heal', forTicks } as ClusterAction,
-    run: { do: 'run', ticks: forTicks } as ClusterAction,
-    part: (...groups: number[][]): ClusterAction => ({ do: 'partition', groups, forTicks }),
+    put: (value = '1'): RaftAction => ({ do: 'put', value, ...call }),
+    get: { do: 'get', ...call } as RaftAction,
+    heal: { do: 'heal', forTicks } as RaftAction,
+    run: { do: 'run', ticks: forTicks } as RaftAction,
+    part: (...groups: number[][]): RaftAction => ({ do: 'partition', groups, forTicks }),
   };
 };
 
 const lose = hands(LOSE_STEP_TICKS);
 const losing = byRun(loseOne, losesOne);
 
-export const losesOneEntry = answers<readonly ClusterAction[]>({
+export const losesOneEntry = answers<readonly RaftAction[]>({
   id: 'replication/lose-one',
   judge: (actions) => losing([...loseOne.script, ...actions]),
   right: {
@@ -84,7 +84,7 @@ const keep = hands(400_000);
 const keeping = byRun(keepOne, keepsOne);
 const threeBlows = [keep.crash(D), keep.restart(D), keep.crash(D), keep.restart(D), keep.crash(D)];
 
-export const keepsOneEntry = answers<readonly ClusterAction[]>({
+export const keepsOneEntry = answers<readonly RaftAction[]>({
   id: 'replication/keep-one',
   judge: (actions) => keeping([...keepOne.script, ...actions]),
   right: {

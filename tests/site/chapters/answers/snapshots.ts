@@ -4,17 +4,17 @@ import {
 } from '../../../../src/chapters/distribution/snapshots/check.ts';
 import { catchUp } from '../../../../src/chapters/distribution/snapshots/scenario.ts';
 import { stage } from '../../../../src/chapters/distribution/snapshots/stages.ts';
-import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../../src/systems/raft/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const same = stage('Write x eight times', 100_000);
 const keys = stage('Write eight new keys', 100_000);
-const heal: ClusterAction = { do: 'heal', forTicks: 500_000 };
-const run: ClusterAction = { do: 'run', ticks: 400_000 };
-const put: ClusterAction = { do: 'put', client: 100, key: 'x', value: '1', forTicks: 100_000 };
+const heal: RaftAction = { do: 'heal', forTicks: 500_000 };
+const run: RaftAction = { do: 'run', ticks: 400_000 };
+const put: RaftAction = { do: 'put', client: 100, key: 'x', value: '1', forTicks: 100_000 };
 const judging = byRun(catchUp, catchesUpCheaply);
 
-export const catchesUp = answers<readonly ClusterAction[]>({
+export const catchesUp = answers<readonly RaftAction[]>({
   id: 'snapshots/catch-up',
   judge: (actions) => judging([...catchUp.script, ...actions]),
   right: {

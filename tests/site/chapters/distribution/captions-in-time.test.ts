@@ -29,7 +29,7 @@ import { heal, snapshots } from '../../../../src/chapters/distribution/snapshots
 import type { AnyPlayer } from '../../../../src/kit/play/player.svelte.ts';
 import type { AnyAction } from '../../../../src/kit/play/scenario.ts';
 import type { MessageView } from '../../../../src/systems/raft/projection/network.ts';
-import type { ClusterState } from '../../../../src/systems/raft/projection/state.ts';
+import type { RaftState } from '../../../../src/systems/raft/projection/state.ts';
 import { FRAME_MS, type Frame, framesOf, stateUnder } from '../frames.ts';
 
 const VISIBLE_MS_MIN = 500;
@@ -43,11 +43,11 @@ const act =
 const stateAfter = <S>(frames: readonly Frame<S>[], step: number): S =>
   frames.findLast((one) => one.step === step)!.state;
 
-const inFlight = ({ network }: Pick<ClusterState, 'network'>, name: string): MessageView[] =>
+const inFlight = ({ network }: Pick<RaftState, 'network'>, name: string): MessageView[] =>
   network.messages.filter((one) => one.fate === 'flying' && one.name === name);
 
 /** Returns the shortest time for which a message of this type is drawn, from send to arrival. */
-function shortestFlightMs(frames: readonly Frame<ClusterState>[], name: string): number {
+function shortestFlightMs(frames: readonly Frame<RaftState>[], name: string): number {
   const seen = frames.flatMap(({ state }) => inFlight(state, name));
   const ids = new Set(seen.map(({ id }) => id));
   expect(ids.size).toBeGreaterThan(0);

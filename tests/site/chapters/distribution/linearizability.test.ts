@@ -34,12 +34,12 @@ import { Random } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
-import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../../src/systems/raft/actions.ts';
 import { eventsOf } from '../../../../src/systems/raft/pair.ts';
 import { eventCaptions } from '../sentences.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
-const verdictOf = (actions: readonly ClusterAction[], which: 0 | 1) =>
+const verdictOf = (actions: readonly RaftAction[], which: 0 | 1) =>
   judge(eventsOf(resultOfRun(leases, actions).entries, which)).verdict.verdict;
 
 const verdictAfter = (...actions: EditorAction[]) =>

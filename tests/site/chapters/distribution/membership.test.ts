@@ -13,13 +13,13 @@ import type { Founders } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { scriptOf } from '../../../../src/kit/play/history.ts';
-import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../../src/systems/raft/actions.ts';
 import { leadersOf, nodeOf } from '../../../../src/systems/raft/projection/state.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
-const grown = (...actions: ClusterAction[]) =>
+const grown = (...actions: RaftAction[]) =>
   resultOfRun(membership, [...membership.script, ...actions]);
-const remove: ClusterAction = { ...REMOVE_C, forTicks: 1_500_000 };
+const remove: RaftAction = { ...REMOVE_C, forTicks: 1_500_000 };
 
 describe('the live cluster', () => {
   test('rewinds, with a change of every kind', { tags: 'extended' }, () => {

@@ -18,21 +18,21 @@ import { withLetters } from '../../../../src/kit/events/violation-text.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { bytesOf, NO_FILES, projectFiles } from '../../../../src/systems/disk/projection.ts';
-import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
-import type { ClusterWorld } from '../../../../src/systems/raft/world.ts';
+import type { RaftAction } from '../../../../src/systems/raft/actions.ts';
+import type { RaftWorld } from '../../../../src/systems/raft/world.ts';
 import { captionFor } from '../../../support/captions.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 vi.stubGlobal('requestAnimationFrame', () => 1);
 
-const lie: ClusterAction = { do: 'disk', node: B, fault: 'lie' };
-const crash = (survive: 'nothing' | 'everything'): ClusterAction => ({
+const lie: RaftAction = { do: 'disk', node: B, fault: 'lie' };
+const crash = (survive: 'nothing' | 'everything'): RaftAction => ({
   do: 'crash',
   node: B,
   survive,
   forTicks: 60_000,
 });
-const restart: ClusterAction = { do: 'restart', node: B, forTicks: 400_000 };
+const restart: RaftAction = { do: 'restart', node: B, forTicks: 400_000 };
 
 describe('the figures of the page on the real log', () => {
   test('B is held in the middle of the sync of its vote', () => {
@@ -44,7 +44,7 @@ describe('the figures of the page on the real log', () => {
 
   test('the bytes in events match those on the simulated disk', () => {
     const { entries } = resultOfRun(realLog, realLog.script);
-    let world: ClusterWorld | undefined;
+    let world: RaftWorld | undefined;
     run(
       {
         ...realLog,
@@ -117,7 +117,7 @@ describe('the figures of the page on the real log', () => {
     const events = resultOfRun(realLog, [lie]).entries.map(({ event }) => event as EngineEvent);
     expect(events).toContainEqual({ type: 'node.disk', syncTicks: 0, stuck: false, lies: true });
     expect(resultOfRun(realLog, [lie]).state.nodes[1]?.diskLies).toBe(true);
-    const well: ClusterAction = { do: 'disk', node: B, fault: 'well' };
+    const well: RaftAction = { do: 'disk', node: B, fault: 'well' };
     expect(resultOfRun(realLog, [lie, well]).state.nodes[1]?.diskLies).toBe(false);
   });
 

@@ -20,7 +20,7 @@ import {
 } from '../../../../src/chapters/distribution/replication/story.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/text/caption.ts';
-import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../../src/systems/raft/actions.ts';
 import { cutOffRows } from '../../../../src/systems/raft/draw/logs/layout.ts';
 import { contentsOf } from '../../../../src/systems/raft/entries.ts';
 import { confirmedBy } from '../../../../src/systems/raft/scene.ts';
@@ -30,7 +30,7 @@ import { FRAME_MS, framesOf } from '../frames.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 /** Terms of each server's log, and its commit index, after so many stages of figure 8. */
-function logsAfter(actions: readonly ClusterAction[]) {
+function logsAfter(actions: readonly RaftAction[]) {
   const { state, error } = resultOfRun(figureEight, actions);
   expect(error).toBeUndefined();
   return state.nodes.map(({ log }) => ({
@@ -70,12 +70,12 @@ describe('the figures of the page on replication', () => {
   });
 
   test('an unknown stage does nothing', () => {
-    const actions: ClusterAction[] = [{ do: 'stage', stage: 'no such' }];
+    const actions: RaftAction[] = [{ do: 'stage', stage: 'no such' }];
     expect(resultOfRun(figureEight, actions).error).toBeUndefined();
   });
 
   test('the two sides of the partition hold different writes until it heals', () => {
-    const labels = (actions: readonly ClusterAction[]) => {
+    const labels = (actions: readonly RaftAction[]) => {
       const { state } = resultOfRun(logRepair, actions);
       return state.nodes.map(({ log }) =>
         log.entries
@@ -101,7 +101,7 @@ describe('the figures of the page on replication', () => {
 
 describe('the narration', () => {
   /** Returns the sentences that Step shows for an exercise's last action, which include the details. */
-  const stepsAfter = (...actions: ClusterAction[]) =>
+  const stepsAfter = (...actions: RaftAction[]) =>
     played(keepOne, [...keepOne.script, ...actions])
       .steps()
       .filter(({ action }) => action === actions.length)
@@ -120,7 +120,7 @@ describe('the narration', () => {
 
   test('explains why a minority gets no acknowledgment', () => {
     expect(
-      sentencesOf<ClusterAction>(
+      sentencesOf<RaftAction>(
         replication,
         ...[5, 4, 2].map((node) => ({ do: 'crash', node }) as const),
         put('1'),
@@ -131,8 +131,8 @@ describe('the narration', () => {
   });
 
   test('attributes an election to the leadership transfer that started it', () => {
-    const stuck: ClusterAction = { do: 'disk', node: 3, fault: 'stuck', forTicks: 1_000 };
-    const run = (ticks: number): ClusterAction => ({ do: 'run', ticks });
+    const stuck: RaftAction = { do: 'disk', node: 3, fault: 'stuck', forTicks: 1_000 };
+    const run = (ticks: number): RaftAction => ({ do: 'run', ticks });
     // The last action ends before the election does, so no weightier event displaces its start.
     expect(stepsAfter(stuck, put('1'), run(400_000), run(50_000))).toMatchInlineSnapshot(`
       [
@@ -202,7 +202,7 @@ describe('the menu of a server', () => {
 
 describe('a crash during a write', () => {
   const ready = replication.script.slice(0, replication.setupCount);
-  const eventsOf = (actions: readonly ClusterAction[]) => resultOfRun(replication, actions).entries;
+  const eventsOf = (actions: readonly RaftAction[]) => resultOfRun(replication, actions).entries;
   const write = eventsOf(replication.script).slice(eventsOf(ready).length);
   /** An action ends only between two steps of the simulator, so these are all of its moments. */
   const moments = [...write.keys()]
@@ -215,7 +215,7 @@ describe('a crash during a write', () => {
       const given = [...ready, { ...put('1'), events }];
       const { action } = serverButtons(resultOfRun(replication, given).state, node)[0]!;
       const { state } = resultOfRun(replication, [...given, action]);
-      const restart: ClusterAction = { do: 'restart', node, until: 'started', forTicks: 200_000 };
+      const restart: RaftAction = { do: 'restart', node, until: 'started', forTicks: 200_000 };
       const { log } = resultOfRun(replication, [...given, action, restart]).state.nodes[node - 1]!;
       expect(copyOn(state.nodes[node - 1]!, latestWrite(state)), `after ${events} events`).toBe(
         log.entries.some(({ kind }) => kind === 'command') ? 'durable' : 'none',

@@ -12,11 +12,11 @@ import type { Recorded } from '../../../../src/kit/engine.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { NO_FILES, projectFiles } from '../../../../src/systems/disk/projection.ts';
-import type { ClusterResult } from '../../../../src/systems/raft/scenario.ts';
+import type { RaftResult } from '../../../../src/systems/raft/scenario.ts';
 import { sentencesOf } from './cluster-sentences.ts';
 
 /** Returns the offset of each snapshot chunk that the run sends. */
-const offsetsIn = (entries: ClusterResult['entries']) =>
+const offsetsIn = (entries: RaftResult['entries']) =>
   entries.flatMap(({ event }) => (event.type === 'raft.snapshot.send' ? [event.offsetBytes] : []));
 
 describe('the figures of the page on snapshots', () => {

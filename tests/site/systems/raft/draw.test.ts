@@ -15,7 +15,7 @@ import {
 } from '../../../../src/systems/raft/draw/space-time.ts';
 import { operationText } from '../../../../src/systems/raft/labels.ts';
 import { enterTerm, win } from '../../../../src/systems/raft/projection/terms.ts';
-import { clusterScenario } from '../../../../src/systems/raft/scenario.ts';
+import { raftScenario } from '../../../../src/systems/raft/scenario.ts';
 import { groupsOf } from '../../../../src/systems/raft/sides.ts';
 
 const servers = [1, 2, 3, 4, 5];
@@ -79,7 +79,7 @@ describe('ring', () => {
   });
 });
 
-const scenario = clusterScenario({
+const scenario = raftScenario({
   id: 'marks',
   seed: 5,
   script: [

@@ -8,14 +8,14 @@ import { Narration } from '../../../../src/kit/play/narration.ts';
 import { captionOf, captionText } from '../../../../src/kit/text/caption.ts';
 import { ms } from '../../../../src/kit/text/time.ts';
 import { clusterOfSize } from '../../../../src/labs/world/scenario.ts';
-import type { ClusterAction } from '../../../../src/systems/raft/actions.ts';
-import { type ClusterState, leadersOf } from '../../../../src/systems/raft/projection/state.ts';
-import { type ClusterScenario, clusterScenario } from '../../../../src/systems/raft/scenario.ts';
+import type { RaftAction } from '../../../../src/systems/raft/actions.ts';
+import { leadersOf, type RaftState } from '../../../../src/systems/raft/projection/state.ts';
+import { type RaftScenario, raftScenario } from '../../../../src/systems/raft/scenario.ts';
 import { buttonHistories } from '../../chapters/button-histories.ts';
 import { lessonOf, randomActions } from '../../labs/world-histories.ts';
 
-const START: ClusterAction = { do: 'run', ticks: ms(330) };
-const plain = clusterScenario({
+const START: RaftAction = { do: 'run', ticks: ms(330) };
+const plain = raftScenario({
   id: 'plain',
   seed: 3,
   script: [START],
@@ -24,10 +24,10 @@ const plain = clusterScenario({
 });
 const lab = clusterOfSize(5);
 
-const winCount = ({ terms }: ClusterState) => terms.filter(({ leader }) => leader).length;
+const winCount = ({ terms }: RaftState) => terms.filter(({ leader }) => leader).length;
 
 /** What each phrase claims about the state under it, given the state at which its step begins. */
-const CLAIMS: Record<string, (state: ClusterState, start: ClusterState) => boolean> = {
+const CLAIMS: Record<string, (state: RaftState, start: RaftState) => boolean> = {
   'No candidate has a majority yet': (state, start) => winCount(state) === winCount(start),
   'The candidate needs a majority of votes': ({ nodes }) =>
     nodes.some(({ role }) => role.endsWith('candidate')),
@@ -36,7 +36,7 @@ const CLAIMS: Record<string, (state: ClusterState, start: ClusterState) => boole
     operations.at(-1)!.appliedIndex > 0,
 };
 
-function played(scenario: ClusterScenario, actions: readonly ClusterAction[]) {
+function played(scenario: RaftScenario, actions: readonly RaftAction[]) {
   const result = run(scenario, { ...scriptOf(scenario), actions });
   const fold = new Fold(scenario.initial, scenario.project, result.entries);
   const narration = new Narration(scenario, result, (cursor) => fold.at(cursor));
@@ -45,7 +45,7 @@ function played(scenario: ClusterScenario, actions: readonly ClusterAction[]) {
 }
 
 test.each([
-  ['the default narration', plain, () => [...buttonHistories(plain, 6)] as ClusterAction[][]],
+  ['the default narration', plain, () => [...buttonHistories(plain, 6)] as RaftAction[][]],
   [
     'the lab',
     lab,

@@ -3,17 +3,17 @@ import type { WorldEvent } from '../../../../engine/index.ts';
 import { entryAt, lastIndex } from '../../../../src/systems/raft/projection/log.ts';
 import { ENDED_MAX } from '../../../../src/systems/raft/projection/network.ts';
 import {
-  type ClusterState,
-  clusterProjection,
   nodeOf,
+  type RaftState,
+  raftProjection,
 } from '../../../../src/systems/raft/projection/state.ts';
 
 /** Events as a world would tell them: (time, node, event). */
 type Told = readonly [timeTicks: number, node: number, event: WorldEvent];
 
-const { initial, project } = clusterProjection({ servers: [1, 2, 3], clients: [100] });
+const { initial, project } = raftProjection({ servers: [1, 2, 3], clients: [100] });
 
-function fold(told: readonly Told[], from: ClusterState = initial): ClusterState {
+function fold(told: readonly Told[], from: RaftState = initial): RaftState {
   return told.reduce(
     (state, [timeTicks, node, event], index) => project(state, { index, node, timeTicks, event }),
     from,
@@ -54,7 +54,7 @@ const send = (message: number, arrivesAtTicks = 900): WorldEvent => ({
   note: 'term 1',
   arrivesAtTicks,
 });
-const log = (state: ClusterState, id: number) => nodeOf(state, id)!.log;
+const log = (state: RaftState, id: number) => nodeOf(state, id)!.log;
 
 describe('the log of a server', () => {
   test('an entry is volatile until its disk has it', () => {

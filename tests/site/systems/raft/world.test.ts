@@ -2,27 +2,27 @@ import { describe, expect, test } from 'vitest';
 import { checkRewind } from '../../../../src/kit/play/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../../src/kit/play/history.ts';
 import {
-  type ClusterAction,
   PRESET_STATES,
-  parseClusterAction,
+  parseRaftAction,
+  type RaftAction,
 } from '../../../../src/systems/raft/actions.ts';
 import { entryAt, lastIndex } from '../../../../src/systems/raft/projection/log.ts';
 import { leadersOf } from '../../../../src/systems/raft/projection/state.ts';
-import { clusterScenario } from '../../../../src/systems/raft/scenario.ts';
+import { raftScenario } from '../../../../src/systems/raft/scenario.ts';
 import { eventCaptions } from '../../chapters/sentences.ts';
 
-const put = (key: string, value: string): ClusterAction => ({
+const put = (key: string, value: string): RaftAction => ({
   do: 'put',
   client: 100,
   key,
   value,
   forTicks: 150_000,
 });
-const script: ClusterAction[] = [{ do: 'run', ticks: 450_000 }, put('x', '1')];
-const scenario = clusterScenario({ id: 'cluster-test', seed: 7, script, opening: ['Servers.'] });
+const script: RaftAction[] = [{ do: 'run', ticks: 450_000 }, put('x', '1')];
+const scenario = raftScenario({ id: 'cluster-test', seed: 7, script, opening: ['Servers.'] });
 
-const history = (actions: readonly ClusterAction[]) => ({ ...scriptOf(scenario), actions });
-const stateAfter = (actions: readonly ClusterAction[]) => {
+const history = (actions: readonly RaftAction[]) => ({ ...scriptOf(scenario), actions });
+const stateAfter = (actions: readonly RaftAction[]) => {
   const { entries, error } = run(scenario, history(actions));
   expect(error).toBeUndefined();
   return entries.reduce(scenario.project, scenario.initial);
@@ -49,7 +49,7 @@ describe('a cluster in a figure', () => {
     const at = whole.entries.findIndex(
       ({ event }) => event.type === 'raft.role' && event.role === 'leader',
     );
-    const crash: ClusterAction = { do: 'crash', node: 1, forTicks: 50_000 };
+    const crash: RaftAction = { do: 'crash', node: 1, forTicks: 50_000 };
     const forked = run(scenario, history(actionsAt(whole, at, crash, scenario.shorten)));
     const down = forked.entries.find(({ event }) => event.type === 'node.crash');
     expect(forked.entries.slice(0, at)).toEqual(whole.entries.slice(0, at));
@@ -57,7 +57,7 @@ describe('a cluster in a figure', () => {
   });
 
   test('only durable entries survive a crash', () => {
-    const actions: ClusterAction[] = [
+    const actions: RaftAction[] = [
       ...script,
       { do: 'crash', node: 2, survive: 'nothing', forTicks: 100_000 },
       put('y', '2'),
@@ -86,7 +86,7 @@ describe('a cluster in a figure', () => {
   });
 
   test('every offered action can be undone, shared and captioned', { tags: 'extended' }, () => {
-    const telling = clusterScenario({
+    const telling = raftScenario({
       id: 'cluster-tell',
       seed: 3,
       script: [
@@ -113,7 +113,7 @@ describe('actions from a link', () => {
       { do: 'tell', state: 'stale leader' },
       { do: 'drop', message: 12 },
     ])
-      expect(parseClusterAction({ ...action, more: 1 })).toEqual(action);
+      expect(parseRaftAction({ ...action, more: 1 })).toEqual(action);
   });
 
   test('are refused when invalid', () => {
@@ -127,6 +127,6 @@ describe('actions from a link', () => {
       { do: 'crash', node: 1, forTicks: -1 },
       { do: 'rm' },
     ])
-      expect(parseClusterAction(action)).toBeUndefined();
+      expect(parseRaftAction(action)).toBeUndefined();
   });
 });

@@ -11,7 +11,7 @@ import { LiveRun } from '../../../../src/labs/live/run/live-run.ts';
 import { SANDBOX } from '../../../../src/labs/live/run/sandbox.ts';
 import { scenarios } from '../../../../src/site/scenarios.ts';
 import { databaseScenario } from '../../../../src/systems/database/scenario.ts';
-import { clusterScenario } from '../../../../src/systems/raft/scenario.ts';
+import { raftScenario } from '../../../../src/systems/raft/scenario.ts';
 import { storageLab } from '../../../../src/systems/store/lsm/scenario.ts';
 import * as stores from '../../../../src/systems/store/world.ts';
 import { inspectAt } from '../../../../src/tools/console/inspect-at.ts';
@@ -57,7 +57,7 @@ describe('put and delete', () => {
 
   test('write to a Raft cluster', async () => {
     const script = [{ do: 'run', ticks: 1_000_000 } as const];
-    const [enter] = await connect(clusterScenario({ id: 'raft', script }));
+    const [enter] = await connect(raftScenario({ id: 'raft', script }));
     await enter("f.put('crab', 'orange')");
     expect(await resultOf(enter("f.get('crab')"))).toBe("'orange'");
   });
@@ -119,7 +119,7 @@ describe('a cluster', () => {
   test('of Raft servers is read from the newest replica, or from one server', {
     tags: 'extended',
   }, async () => {
-    const [enter] = await connect(clusterScenario({ id: 'raft', script: [RUN] }));
+    const [enter] = await connect(raftScenario({ id: 'raft', script: [RUN] }));
     await enter("f.act({ do: 'isolate', node: 'A' })");
     await enter("f.act('run')");
     await enter("f.act('Put x')");
@@ -136,7 +136,7 @@ describe('a cluster', () => {
   test('names its servers and clients as the drawing does', async () => {
     const buttons = () => [{ action: { do: 'crash', node: 2 } }];
     const [enter, player] = await connect({
-      ...clusterScenario({ id: 'raft', script: [] }),
+      ...raftScenario({ id: 'raft', script: [] }),
       buttons,
     });
     expect(await resultOf(enter('(await f.actions())[0].action'))).toContain("node: 'B'");

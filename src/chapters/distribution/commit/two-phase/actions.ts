@@ -10,7 +10,7 @@ import {
 import type { ActionButton } from '../../../../kit/play/scenario.ts';
 import { letterOf } from '../../../../kit/text/nodes.ts';
 import { ms } from '../../../../kit/text/time.ts';
-import { clusterLabel, parseClusterAction, withTiming } from '../../../../systems/raft/actions.ts';
+import { parseRaftAction, raftLabel, withTiming } from '../../../../systems/raft/actions.ts';
 import { COORDINATORS, type Payment, type TwoPhaseAction, VERBS } from './world.ts';
 
 const AMOUNT_MAX = 1000;
@@ -27,13 +27,13 @@ const parsePayment = actionParser<Payment>({
 export function parseTwoPhase(given: unknown): TwoPhaseAction | undefined {
   const payment = parsePayment(given);
   if (payment) return withTiming(payment, given);
-  const action = parseClusterAction(given);
+  const action = parseRaftAction(given);
   return oneOf(VERBS)(action?.do) ? (action as TwoPhaseAction) : undefined;
 }
 
 export function labelTwoPhase(action: TwoPhaseAction): string {
   if (action.do === 'run') return 'Wait';
-  if (action.do !== 'pay') return clusterLabel(action);
+  if (action.do !== 'pay') return raftLabel(action);
   const name = letterOf(action.coordinator);
   if (action.crashes) return `Send, then crash ${name}`;
   return `Send $${action.amount}${action.coordinator === COORDINATOR ? '' : ` through ${name}`}`;

@@ -8,9 +8,9 @@ import {
   type TwoPhaseEvent,
 } from '../../../../kit/engine.ts';
 import {
-  type ClusterState,
-  clusterProjection,
   nodeOf,
+  type RaftState,
+  raftProjection,
 } from '../../../../systems/raft/projection/state.ts';
 import { COORDINATORS, type FigureEvent, PARTICIPANTS, SETUP } from './world.ts';
 
@@ -36,7 +36,7 @@ interface RequestView {
 }
 
 export interface TwoPhaseState {
-  readonly cluster: ClusterState;
+  readonly cluster: RaftState;
   readonly accounts: readonly AccountView[];
   /** A log keeps one transaction, and a new transfer clears those that have finished. */
   readonly records: readonly LogRecord[];
@@ -47,7 +47,7 @@ export interface TwoPhaseState {
   readonly latest: { readonly node: number; readonly index: number } | undefined;
 }
 
-const cluster = clusterProjection({ servers: [...PARTICIPANTS, ...COORDINATORS] });
+const cluster = raftProjection({ servers: [...PARTICIPANTS, ...COORDINATORS] });
 
 export const INITIAL: TwoPhaseState = {
   cluster: cluster.initial,

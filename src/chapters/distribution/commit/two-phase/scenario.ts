@@ -3,7 +3,7 @@
 
 import { defineScenario } from '../../../../kit/play/scenario.ts';
 import { ms } from '../../../../kit/text/time.ts';
-import { shortenCluster } from '../../../../systems/raft/actions.ts';
+import { shortenRaft } from '../../../../systems/raft/actions.ts';
 import {
   COORDINATOR,
   labelTwoPhase,
@@ -34,7 +34,7 @@ export const twoPhase = defineScenario<TwoPhaseWorld, TwoPhaseAction, TwoPhaseSt
   script: [START, PAYMENT],
   create: (context) => new TwoPhaseWorld(context),
   actions: { parse: parseTwoPhase, label: labelTwoPhase },
-  shorten: shortenCluster,
+  shorten: shortenRaft,
   atOnce: (action) => action.do !== 'run' && action.do !== 'pay',
   isInVirtualTime: true,
   initial: INITIAL,

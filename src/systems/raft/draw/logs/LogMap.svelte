@@ -17,7 +17,7 @@ import { faultText, isLearner, nodeText } from '../../labels.ts';
 import type { OperationView } from '../../projection/clients.ts';
 import type { MessageView } from '../../projection/network.ts';
 import type { NodeView } from '../../projection/node.ts';
-import { type ClusterState, nodeOf } from '../../projection/state.ts';
+import { nodeOf, type RaftState } from '../../projection/state.ts';
 import { progressOf } from '../raft-layout.ts';
 import type { Selection } from '../selection.ts';
 import {
@@ -34,7 +34,7 @@ import { clientLink, HEAD_ROWS, isUnanswered, parcelsOf } from './traffic.ts';
 
 interface Props {
   player: {
-    readonly state: ClusterState;
+    readonly state: RaftState;
     readonly nowTicks: number;
     readonly isStill: boolean;
     readonly isMoving: boolean;

@@ -7,7 +7,7 @@ import Card from '../../../store/draw/map/Card.svelte';
 import { contentsOf, entryParts, mainEntry } from '../../entries.ts';
 import { entryAt, type LogEntry, lastIndex } from '../../projection/log.ts';
 import type { NodeView, PeerView } from '../../projection/node.ts';
-import type { ClusterState } from '../../projection/state.ts';
+import type { RaftState } from '../../projection/state.ts';
 import {
   colorOfTerm,
   recentlyDiscarded,
@@ -19,7 +19,7 @@ import {
 import { type Parcel, partOf } from './traffic.ts';
 
 interface Props {
-  now: ClusterState;
+  now: RaftState;
   node: NodeView;
   /** Set for a large log, whose entries have their term's color, and arrive within their columns. */
   large: { parcels: readonly Parcel[]; nowTicks: number } | undefined;

@@ -3,12 +3,12 @@
 import '../../../../kit/styles/messages.css';
 import Card from '../../../store/draw/map/Card.svelte';
 import { messageText } from '../../labels.ts';
-import type { ClusterState } from '../../projection/state.ts';
+import type { RaftState } from '../../projection/state.ts';
 import type { Link } from '../raft-view.ts';
 import { linksOf, type Parcel, pathOf, spotOf } from './traffic.ts';
 
 interface Props {
-  now: ClusterState;
+  now: RaftState;
   parcels: readonly Parcel[];
   nowTicks: number;
   /** Draws each message at the middle of its link, for reduced motion. */

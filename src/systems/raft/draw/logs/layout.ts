@@ -7,7 +7,7 @@ import { ms } from '../../../../kit/text/time.ts';
 import { type Contents, contentsOf, contentsOfRequest } from '../../entries.ts';
 import { entryAt, type LogEntry, lastIndex } from '../../projection/log.ts';
 import type { NodeView, Verdict } from '../../projection/node.ts';
-import { type ClusterState, COMMANDS_MAX } from '../../projection/state.ts';
+import { COMMANDS_MAX, type RaftState } from '../../projection/state.ts';
 import { sidesOf } from '../../sides.ts';
 
 /** Consecutive elements of a list that have the same value, from `first` to `last` inclusive. */
@@ -30,7 +30,7 @@ export function colorOfTerm(term: number): string {
 }
 
 /** Returns the newest indexes of any log. A column is wide if it has a command. */
-export function columnsOf({ nodes }: ClusterState, countMin = 1) {
+export function columnsOf({ nodes }: RaftState, countMin = 1) {
   const last = Math.max(countMin, ...nodes.map(({ log }) => lastIndex(log)));
   const length = Math.min(last, COLUMNS_MAX);
   return Array.from({ length }, (_, at) => last - length + 1 + at).map((index) => ({
@@ -40,7 +40,7 @@ export function columnsOf({ nodes }: ClusterState, countMin = 1) {
 }
 
 /** Returns an entry's contents as one word, such as `x=1` or `no-op`. */
-export function wordOf(state: ClusterState, entry: LogEntry): string {
+export function wordOf(state: RaftState, entry: LogEntry): string {
   const contents = contentsOf(state, entry);
   return typeof contents === 'string' ? contents : `${contents.key}=${contents.value}`;
 }
@@ -55,7 +55,7 @@ export function stretchesOf(values: readonly number[], firstPosition = 0): Stret
 }
 
 /** Returns the write that a server has applied last, to any key by default, or else its index. */
-export function appliedOn({ commands }: ClusterState, { log }: NodeView, key?: string): Contents {
+export function appliedOn({ commands }: RaftState, { log }: NodeView, key?: string): Contents {
   const latest = commands
     .filter((one) => one.isApplied && !one.duplicate && one.index <= log.appliedIndex)
     .findLast(
@@ -68,7 +68,7 @@ export function appliedOn({ commands }: ClusterState, { log }: NodeView, key?: s
 }
 
 /** Lists a server's keys with their values: the key of a get first, and then the newest. */
-export function appliedKeysOn(state: ClusterState, node: NodeView): Contents[] {
+export function appliedKeysOn(state: RaftState, node: NodeView): Contents[] {
   const { appliedIndex, commitIndex, entries } = node.log;
   if (node.boots > 1 && commitIndex === 0 && entries.some(({ kind }) => kind === 'command'))
     return ['awaiting replay'];
@@ -96,7 +96,7 @@ export function recentVerdict(
 
 /** Discarded entries stay in view for a while, or until the next request. */
 export function recentlyDiscarded(
-  { nowTicks, operations }: ClusterState,
+  { nowTicks, operations }: RaftState,
   { discarded }: NodeView,
 ): readonly LogEntry[] {
   const sinceTicks = Math.max(nowTicks - DISCARDED_TICKS, operations.at(-1)?.invokedAtTicks ?? 0);
@@ -128,13 +128,13 @@ export function noteOf(
 }
 
 /** Divides the rows by side. A stretch's value is the position of its side in `sidesOf`. */
-export function rowsBySide(state: ClusterState): Stretch[] {
+export function rowsBySide(state: RaftState): Stretch[] {
   const sides = sidesOf(state);
   return stretchesOf(state.nodes.map(({ id }) => sides.findIndex((side) => side.includes(id))));
 }
 
 /** Returns the stretches of rows that are cut off from the largest side. */
-export function cutOffRows(state: ClusterState): { first: number; last: number; label: string }[] {
+export function cutOffRows(state: RaftState): { first: number; last: number; label: string }[] {
   const sides = sidesOf(state);
   const ids = state.nodes.map(({ id }) => id);
   if (ids.length > 1 && sides.length === ids.length)

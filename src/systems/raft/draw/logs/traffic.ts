@@ -11,7 +11,7 @@ import { ms } from '../../../../kit/text/time.ts';
 import { type Contents, contentsOf, contentsOfRequest, mainEntry } from '../../entries.ts';
 import type { LogEntry } from '../../projection/log.ts';
 import { appendOf, type MessageView } from '../../projection/network.ts';
-import { type ClusterState, leadersOf, nodeOf } from '../../projection/state.ts';
+import { leadersOf, nodeOf, type RaftState } from '../../projection/state.ts';
 import { progressOf, type Spot } from '../raft-layout.ts';
 import type { Link } from '../raft-view.ts';
 import { shortLabel } from '../view.ts';
@@ -84,7 +84,7 @@ export function spotOf(parcel: Parcel, servers: number, nowTicks?: number): Spot
 }
 
 /** Returns the messages in flight, and those that have just been lost. */
-export function parcelsOf(state: ClusterState): Parcel[] {
+export function parcelsOf(state: RaftState): Parcel[] {
   const rows = rowsBySide(state);
   return state.network.messages.flatMap((message) => {
     const { fate, sentAtTicks, arrivesAtTicks, endedAtTicks = Infinity, isReply, note } = message;
@@ -100,7 +100,7 @@ export function parcelsOf(state: ClusterState): Parcel[] {
 }
 
 function cargoOf(
-  state: ClusterState,
+  state: RaftState,
   message: MessageView,
   isRefusal: boolean,
 ): Pick<Parcel, 'contents' | 'entry' | 'moreCount'> {
@@ -118,7 +118,7 @@ function cargoOf(
 }
 
 /** Returns the link of the latest request, unless its client is searching for the leader. */
-export function clientLink({ operations, network }: ClusterState): Link | undefined {
+export function clientLink({ operations, network }: RaftState): Link | undefined {
   const { client = 0, attempts = [] } = operations.at(-1) ?? {};
   const [first, second] = attempts;
   const isCut = network.severed.some(([from, to]) => from === client && to === first?.to);
@@ -126,7 +126,7 @@ export function clientLink({ operations, network }: ClusterState): Link | undefi
 }
 
 /** Reports whether the latest request is pending on a server that has crashed or been deposed. */
-export function isUnanswered(state: ClusterState): boolean {
+export function isUnanswered(state: RaftState): boolean {
   const link = clientLink(state);
   const { outcome, invokedAtTicks } = state.operations.at(-1) ?? {};
   if (!link || outcome !== 'open' || invokedAtTicks === state.nowTicks) return false;
@@ -136,7 +136,7 @@ export function isUnanswered(state: ClusterState): boolean {
 }
 
 /** Returns the links that are drawn: the client's, each leader's, and any other that is in use. */
-export function linksOf(state: ClusterState, parcels: readonly Parcel[]): Link[] {
+export function linksOf(state: RaftState, parcels: readonly Parcel[]): Link[] {
   const pairs = [
     ...[clientLink(state)].filter((link) => link !== undefined),
     ...leadersOf(state).flatMap(({ id, peers }) => peers.map(({ peer }) => [id, peer])),

@@ -16,14 +16,14 @@ import { run, scriptOf } from '../../../../../src/kit/play/history.ts';
 import { Narration } from '../../../../../src/kit/play/narration.ts';
 import { captionOf, captionText } from '../../../../../src/kit/text/caption.ts';
 import { lettersText } from '../../../../../src/kit/text/nodes.ts';
-import type { ClusterAction } from '../../../../../src/systems/raft/actions.ts';
-import type { ClusterWorld } from '../../../../../src/systems/raft/world.ts';
+import type { RaftAction } from '../../../../../src/systems/raft/actions.ts';
+import type { RaftWorld } from '../../../../../src/systems/raft/world.ts';
 
-const crash = (node: number): ClusterAction => ({ do: 'crash', node, forTicks: 700_000 });
+const crash = (node: number): RaftAction => ({ do: 'crash', node, forTicks: 700_000 });
 
 /** Runs the actions, and returns the figure's view of the last one beside the engine's. */
-function play(actions: readonly ClusterAction[]) {
-  let world!: ClusterWorld;
+function play(actions: readonly RaftAction[]) {
+  let world!: RaftWorld;
   const create: typeof membership.create = (context) => (world = membership.create(context));
   const scenario = { ...membership, create };
   const result = run(scenario, { ...scriptOf(membership), actions });
@@ -41,7 +41,7 @@ function play(actions: readonly ClusterAction[]) {
   };
 }
 
-function check(actions: readonly ClusterAction[]): void {
+function check(actions: readonly RaftAction[]): void {
   const { result, steps, state, said, leader, running } = play(actions);
   const where = `${JSON.stringify(actions)}: ${said}`;
   const { old, next, isPending } = changeOf(state);
