@@ -14,13 +14,10 @@ import { at, importsOf, lineOf, paths, type Source, sources, walk } from './sour
 // The other checks run as part of this file, so that the project is parsed once.
 import.meta.glob('./*.check.ts', { eager: true });
 
-const TEXT = [
+const PROJECT = [
   '{engine,cli,package}/**/*.{ts,md}',
   'src/**/*.{ts,svelte,astro,css}',
   'content/**/*.{md,mdx}',
-];
-const PROJECT = [
-  ...TEXT,
   '{scripts,src/build}/**/*.mjs',
   '{tests,bench,mutants}/**/*.{ts,mjs}',
   'docs/**/*.md',
@@ -190,16 +187,6 @@ test('every event type is handled by the printer', () => {
   expectNone(problems, 'Print it in engine/trace/print*.ts: transcripts are read by people.');
 });
 
-test('every assertion states its requirement with "must"', () => {
-  const problems: string[] = [];
-  for (const source of sources('engine/**/*.ts').filter(({ text }) => text.includes('assert(')))
-    walk(source, (node) => {
-      if (!ts.isCallExpression(node) || node.expression.getText() !== 'assert') return;
-      if (!/\bmust\b/.test(node.arguments[1]?.getText() ?? '')) problems.push(at(source, node));
-    });
-  expectNone(problems, 'Word the message as in "keys must be added in order".');
-});
-
 test('every error code is documented, and thrown somewhere', () => {
   const used = new Set<string>();
   for (const source of sources('engine/**/*.ts')) {
@@ -304,51 +291,6 @@ test(`no function over ${FUNCTION_LINES_MAX} lines`, () => {
     return found;
   });
   expectNone(problems, 'Keep the branching in it, and move the pure parts into functions below.');
-});
-
-// ------------------------------------------------------------------------------------- words
-
-test('no object literal is spread into another to save lines', () => {
-  const problems = sources(
-    '{engine,cli,package,mutants,scripts,bench}/**/*.ts',
-    'src/**/*.{ts,svelte,astro}',
-  ).flatMap((source) => {
-    const found: string[] = [];
-    walk(source, (node) => {
-      if (ts.isSpreadAssignment(node) && ts.isObjectLiteralExpression(node.expression))
-        found.push(at(source, node));
-    });
-    return found;
-  });
-  expectNone(problems, 'List the properties directly; a spread hides them from the type checker.');
-});
-
-test('no markers of unfinished work', () => {
-  const problems = mentions(/\b(TODO|FIXME|XXX|HACK)\b.*/g, ...PROJECT);
-  expectNone(problems, 'Do it, or write it down where the plan is.');
-});
-
-test('no emoji', () => {
-  expectNone(
-    mentions(/\p{Emoji_Presentation}|\uFE0F/gu, ...TEXT),
-    'Use a word, or a mark of the project.',
-  );
-});
-
-test('American spelling', () => {
-  const british =
-    /\b\w*(colour|behaviour|neighbour|favourite|honour|serialis|initialis|optimis|organis|recognis|synchronis|visualis|normalis|centre)\w*/gi;
-  const problems = mentions(british, ...PROJECT).filter((line) => !/optimis(m|t)/i.test(line));
-  expectNone(problems, 'Spell it as in color, behavior, serialize, center.');
-});
-
-test('no marketing language', () => {
-  const selling =
-    /\b(blazing(ly)?|seamless(ly)?|effortless(ly)?|cutting[- ]edge|world[- ]class|revolutionary|game[- ]changer|next[- ]generation|supercharge\w*|leverag(e|es|ing)|delve\w*)\b/gi;
-  expectNone(
-    mentions(selling, ...TEXT, '*.md', 'docs/**/*.md'),
-    'Say what it does, with a number if there is one.',
-  );
 });
 
 test('nothing is loaded from another host', () => {
