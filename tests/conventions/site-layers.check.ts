@@ -4,39 +4,84 @@
 import { existsSync, globSync } from 'node:fs';
 import { test } from 'vitest';
 import { expectNone } from './expect-none.ts';
-import { importsOf, paths, sources } from './sources.ts';
+import { type Import, importsOf, paths, type Source, sources } from './sources.ts';
 
-/** The directory within which a file may import anything: a chapter, a lab, the workshops or the kit. */
-const UNIT = /^src\/(kit|workshop|site|labs\/[^/]+|chapters\/[^/]+\/[^/]+)\//;
+/** Each layer may import only those before it. */
+const LAYERS = [
+  'kit/text/',
+  'kit/events/',
+  'kit/play/',
+  'kit/ui/',
+  'kit/page/',
+  'kit/draw/',
+  'kit/cue/',
+  'kit/exercise/',
+  'kit/sweep/',
+  'kit/what-if/',
+  'systems/disk/',
+  'systems/store/',
+  'systems/raft/',
+  'systems/database/',
+  'systems/sql/',
+  'tools/runner/',
+  'tools/code/',
+  'tools/console/',
+];
+/** The styles and the files directly in the kit are below all layers. */
+const LOWEST = /^src\/kit\/(styles\/|[^/]+$)/;
+/** These files load a tool on demand. */
+const TOOL_LOADERS = ['src/kit/ui/Figure.svelte', 'src/kit/page/page.ts'];
 
-test('chapters, labs and workshops import the kit and not each other, and the kit imports none', () => {
-  const problems = sources('src/{kit,chapters,labs,workshop}/**/*.{ts,svelte,astro}').flatMap(
+const layerOf = (path: string): number =>
+  LOWEST.test(path) ? 0 : LAYERS.findIndex((layer) => path.startsWith(`src/${layer}`)) + 1 || NaN;
+
+test('the kit, the systems and the tools import only from lower layers', () => {
+  const problems = sources('src/{kit,systems,tools}/**/*.{ts,svelte,astro}').flatMap((source) => {
+    const layer = layerOf(source.path);
+    if (Number.isNaN(layer)) return [`${source.path} is in no layer`];
+    const loadsTool = ({ target, names }: Import): boolean =>
+      TOOL_LOADERS.includes(source.path) && target!.startsWith('src/tools/') && !names;
+    return importsOf(source)
+      .filter(({ target }) => target?.startsWith('src/') && !(layerOf(target) <= layer))
+      .filter((one) => !loadsTool(one))
+      .map(({ line, specifier }) => `${source.path}:${line} imports ${specifier}`);
+  });
+  expectNone(problems, `Move the shared part down. The order is ${LAYERS.join(', ')}.`);
+});
+
+/** The directory within which a file may import anything: a chapter, a lab or the workshops. */
+const UNIT = /^src\/(workshop|labs\/[^/]+|chapters\/[^/]+\/[^/]+)\//;
+
+test('chapters, labs and workshops do not import each other', () => {
+  const problems = sources('src/{chapters,labs,workshop}/**/*.{ts,svelte,astro}').flatMap(
     (source) => {
       const unit = UNIT.exec(source.path)?.[0];
       if (!unit) return [`${source.path} is not in a chapter's or a lab's directory`];
       return importsOf(source)
         .filter(({ target }) => target?.startsWith('src/'))
-        .filter(({ target }) => !target!.startsWith(unit) && !target!.startsWith('src/kit/'))
+        .filter(({ target }) => !target!.startsWith(unit) && Number.isNaN(layerOf(target!)))
         .map(({ line, specifier }) => `${source.path}:${line} imports ${specifier}`);
     },
   );
-  expectNone(problems, 'Move the shared part to src/kit, or combine the parts in the page.');
+  expectNone(problems, 'Move the shared part to its system, or combine the parts in the page.');
 });
 
+const isDrawing = (path: string): boolean => /\/draw\/|\.svelte$/.test(path);
+const worlds = (): Source[] =>
+  sources('src/systems/**/*.{ts,svelte}').filter(({ path }) => !path.includes('/draw/'));
+
 test('a world imports no drawing and no component', () => {
-  const problems = sources('src/kit/worlds/**/*.{ts,svelte}').flatMap((source) =>
+  const problems = worlds().flatMap((source) =>
     importsOf(source)
-      .filter(({ target = '' }) => /^src\/kit\/draw\/|\.svelte$/.test(target))
+      .filter(({ target = '' }) => isDrawing(target))
       .map(({ line, specifier }) => `${source.path}:${line} imports ${specifier}`),
   );
-  expectNone(problems, 'Move the drawing to src/kit/draw, or the shared part to src/kit/worlds.');
+  expectNone(problems, "Move the file into the system's draw/, or the shared part out of it.");
 });
 
 test('the player, the worlds and the projections do not import D3', () => {
-  const problems = sources(
-    'src/kit/{play,worlds}/**/*.ts',
-    'src/chapters/**/*{scenario,world,projection}.ts',
-  ).flatMap((source) =>
+  const others = sources('src/kit/play/*.ts', 'src/chapters/**/*{scenario,world,projection}.ts');
+  const problems = [...worlds(), ...others].flatMap((source) =>
     importsOf(source)
       .filter(({ specifier }) => specifier === 'd3')
       .map(({ line }) => `${source.path}:${line}`),
