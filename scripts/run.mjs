@@ -7,7 +7,7 @@ import { ensureToolchain } from './toolchain.mjs';
 
 // Vite takes these characters for the end of a path in a URL, and then fails or never responds.
 const [delimiter] = /[#?]/.exec(ROOT) ?? [];
-if (delimiter && /\b(site|test|vitest|record)\.(mjs|ts)$/.test(process.argv[2]))
+if (delimiter && /\b(check|site|test|vitest|record)\.(mjs|ts)$/.test(process.argv[2]))
   fail(`Vite cannot run in ${ROOT}, because the path contains "${delimiter}". Move the project.`);
 
 await ensureToolchain();

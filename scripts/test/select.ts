@@ -1,49 +1,80 @@
-// Finds the test files for a command line's paths: tests, source files, directories and chapters.
+// Finds the tests for the paths on a command line: tests, source files, directories and chapters.
 
 import { existsSync, globSync } from 'node:fs';
 import { posix, relative, resolve } from 'node:path';
 import { chapterTests } from './chapters.ts';
-import { type Tier, tierOf } from './tiers.ts';
+import { type Tier, tierOf, tiersAfter } from './tiers.ts';
 
+/** The tests of one run of Vitest and one of Playwright. */
 export interface Selection {
-  /** Files that run entirely. */
-  readonly own: readonly string[];
-  /** Files in which only the tests that match the regular expression `title` run. */
-  readonly shared: readonly string[];
-  readonly title?: string;
-  /** The tier that runs unless the command line names one. */
   readonly tier: Tier;
+  /** The starts of the files' paths. Default: all files. */
+  readonly prefixes?: readonly string[];
+  /** A regular expression that the titles must match. */
+  readonly title?: string;
+  /** A part of the tests, such as `3/13`. */
+  readonly shard?: string | undefined;
 }
 
 const withSlashes = (path: string): string => path.replaceAll('\\', '/');
 
 export const TEST_FILES = globSync('tests/**/*.{test,spec}.ts').map(withSlashes).sort();
 
-/** Returns undefined if the argument names nothing that has tests. */
-export function select(argument: string): Selection | undefined {
+export function filesOf({ tier, prefixes = [''] }: Selection): string[] {
+  return TEST_FILES.filter(
+    (file) =>
+      prefixes.some((prefix) => file.startsWith(prefix)) &&
+      !tiersAfter(tier).includes(tierOf(file)),
+  );
+}
+
+/**
+ * Returns the tests of some paths. Unless `tier` is given, a chapter runs in every tier, and a test
+ * file with its extended tests. Throws an error if a path has no tests.
+ */
+export function select(paths: readonly string[], tier?: Tier): Selection[] {
+  const all = paths.flatMap(selectOne).map((one) => ({ ...one, tier: tier ?? one.tier }));
+  return [...Map.groupBy(all, (one) => one.tier + one.title).values()].map((group) => ({
+    ...group[0]!,
+    prefixes: group.flatMap(({ prefixes }) => prefixes!),
+  }));
+}
+
+function selectOne(argument: string): Selection[] {
   // npm runs a script in the project's root, wherever the command was typed.
   const typed = resolve(process.env['INIT_CWD'] ?? '.', argument);
   const path = withSlashes(relative('.', existsSync(typed) ? typed : argument));
   if (TEST_FILES.includes(path))
-    return { own: [path], shared: [], tier: tierOf(path, ['@extended']) };
+    return [{ prefixes: [path], tier: tierOf(path) === 'long' ? 'long' : 'extended' }];
   const chapter = chapterTests(path);
-  if (chapter) return { ...chapter, tier: 'long' };
+  if (chapter)
+    return [
+      { prefixes: chapter.shared, title: chapter.title, tier: 'long' },
+      { prefixes: chapter.own, tier: 'long' },
+    ];
   const isSource = existsSync(path) && !/^tests\b/.test(path);
-  const own = isSource
-    ? testsOfSource(path)
-    : TEST_FILES.filter((file) => `/${file}`.includes(`/${path}`));
-  return own.length > 0 ? { own, shared: [], tier: 'default' } : undefined;
+  const prefixes = isSource ? testsOfSource(path) : testsNamed(path);
+  if (prefixes.length === 0)
+    throw new Error(`"${argument}" is not a chapter or a path with tests.`);
+  return [{ prefixes, tier: 'default' }];
 }
 
-/** Returns the tests that are named after a source file, or else after the nearest directory. */
+/** Finds the tests that have a part of their path in common, such as `crc32` or `tests/engine`. */
+function testsNamed(part: string): string[] {
+  const starts = TEST_FILES.flatMap((file) => {
+    const index = `/${file}`.indexOf(`/${part}`);
+    return index < 0 ? [] : file.slice(0, index + part.length);
+  });
+  return [...new Set(starts)];
+}
+
+/** Finds the tests that are named after a source file, or else after the nearest directory. */
 function testsOfSource(path: string): string[] {
   if (path.startsWith('..')) return [];
   const mirror = path.replace(/^(src\/site|content)\b/, 'site/pages').replace(/^src\b/, 'site');
   for (let name = mirror.replace(/\.[^/]+$/, ''); name !== '.'; name = posix.dirname(name)) {
-    const files = TEST_FILES.filter((file) =>
-      ['.', '-', '/'].some((separator) => file.startsWith(`tests/${name}${separator}`)),
-    );
-    if (files.length > 0) return files;
+    const prefixes = ['.', '-', '/'].map((separator) => `tests/${name}${separator}`);
+    if (filesOf({ tier: 'long', prefixes }).length > 0) return prefixes;
   }
   return [];
 }

@@ -3,13 +3,14 @@
 export const TIERS = ['default', 'extended', 'long'] as const;
 export type Tier = (typeof TIERS)[number];
 
-/** Returns the tier of a test: the last one that its file name or one of its tags names. */
-export function tierOf(path: string, tags: readonly string[] = []): Tier {
-  const isNamed = (tier: Tier): boolean => path.includes(`.${tier}.`) || tags.includes(`@${tier}`);
-  return TIERS.findLast(isNamed) ?? 'default';
+/** Returns the tier that a file's name declares. */
+export function tierOf(path: string): Tier {
+  return TIERS.find((tier) => path.includes(`.${tier}.`)) ?? 'default';
 }
 
-/** Reports whether a run up to `limit` includes `tier`. Without a limit, nothing runs. */
-export function includes(limit: Tier | undefined, tier: Tier): boolean {
-  return limit !== undefined && TIERS.indexOf(tier) <= TIERS.indexOf(limit);
+/** Returns the tiers that a run omits. Without TEST_TIER, Vitest and Playwright omit none. */
+export function tiersAfter(name = process.env['TEST_TIER'] ?? 'long'): Tier[] {
+  const index = TIERS.indexOf(name as Tier);
+  if (index < 0) throw new Error(`There is no tier "${name}". Use ${TIERS.join(', ')}.`);
+  return TIERS.slice(index + 1);
 }

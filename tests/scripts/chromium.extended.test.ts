@@ -2,7 +2,7 @@
 // for the installers, so nothing is downloaded or installed.
 
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { testLaunchOptions } from '../../scripts/chromium.mjs';
@@ -54,25 +54,20 @@ describe.skipIf(process.platform !== 'linux' || !executablePath)('the setup', ()
   });
 
   test('fails without privileges, but the tests that need no browser run', () => {
-    const { home, node, program } = createMachine();
-    // Another directory keeps this run's reports apart from those of the enclosing run.
-    symlinkSync(resolve('scripts'), join(home, 'scripts'));
-    symlinkSync(resolve('node_modules'), join(home, 'node_modules'));
-    program('vitest', `exec node node_modules/vitest/vitest.mjs "$@"`);
+    const { home, node } = createMachine();
+    for (const name of ['scripts', 'node_modules']) symlinkSync(resolve(name), join(home, name));
     mkdirSync(join(home, 'tests'));
-    writeFileSync(join(home, 'tests/a.test.ts'), 'test("a", () => expect(1).toBe(1))');
-    for (const name of ['a.browser.test.ts', 'a.spec.ts'])
-      cpSync(join(home, 'tests/a.test.ts'), join(home, 'tests', name));
+    for (const name of ['a.test.ts', 'a.browser.test.ts'])
+      writeFileSync(join(home, 'tests', name), 'test("a", () => expect(1).toBe(1))');
     writeFileSync(
       join(home, 'vitest.config.mjs'),
-      `export default { cacheDir: 'cache', test: {
-        globals: true, include: ['tests/a.test.ts'], tags: [{ name: 'extended' }],
-        reporters: [['json', { outputFile: process.env.TEST_REPORT }]],
-      } }`,
+      `const project = (name, file) => ({ cacheDir: 'cache', test: { name, globals: true, include: [file] } });
+      const projects = [project('node', 'tests/a.test.ts'), project('browser', 'tests/a.browser.test.ts')];
+      export default { cacheDir: 'cache', test: { projects } }`,
     );
-    const { status, stdout } = node(['scripts/test.mjs', 'node', 'browser', 'e2e'], home);
+    const { status, stdout } = node(['scripts/test.ts'], home);
     expect(stdout).toMatch(
-      /npx playwright install-deps chromium\n\nFinished.*\n1 passed, 1 failed, 2 skipped\n$/,
+      /npx playwright install-deps chromium\n\nFinished.*\n1 passed, 1 failed\n$/,
     );
     expect(status).toBe(1);
   });

@@ -3,7 +3,7 @@
 
 import { rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { inSlice } from '../../../scripts/test/slices.ts';
+import { inShard } from '../../support/shard.ts';
 import { cli } from '../in-process.ts';
 import { DamagedCluster, type History, readTree, writeTree } from './damaged-files.ts';
 import { refusalOf, Servers } from './servers.ts';
@@ -24,7 +24,7 @@ for (const [seed, [name, history]] of HISTORIES.entries())
     for (const kind of [/\.rft$/, /\.snp$/, /\.wal$/, /\.sst$/, /\.man$/, /^server\.json$/])
       expect(cases.map(({ file }) => file)).toContainEqual(expect.stringMatching(kind));
     const failures: string[] = [];
-    for (const damage of inSlice(cases)) {
+    for (const damage of inShard(cases)) {
       const label = `${damage.file}: ${damage.damage} at ${damage.place}`;
       if (!ONLY.test(label)) continue;
       await cluster.check(damage).catch((error) => failures.push(`${label}: ${error}`));

@@ -1,8 +1,8 @@
-// Repeats the measurements of `recordedLong`. This file belongs to no slice, so `.ci/run` skips it.
+// Repeats the measurements of `recordedLong`. This file belongs to no shard, so `.ci/run` skips it.
 
 import { test } from 'vitest';
 import { longFiles } from '../../../src/kit/recorded.ts';
 import { calls, expectCurrent } from './recorded-calls.ts';
 
 for (const [page, file] of calls.filter(([, file]) => longFiles.has(file)))
-  test.skipIf(process.env['SLICE'])(`${page}: ${file} is current`, () => expectCurrent(file));
+  test(`${page}: ${file} is current`, () => expectCurrent(file));

@@ -1,5 +1,5 @@
 // Runs each trial on the generated mutants of its function. The survivors must be exactly those in
-// mutants/trials/survivors/CHAPTER.txt. This file belongs to no slice, so `.ci/run` skips it.
+// mutants/trials/survivors/CHAPTER.txt. This file belongs to no shard, so `.ci/run` skips it.
 
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -23,7 +23,7 @@ const SILENCE_MS_MAX = 20_000;
 const TRIALS = { ...STORAGE_TRIALS, ...CONSISTENCY_TRIALS };
 
 for (const [page, { trial }] of Object.entries(TRIALS))
-  test.skipIf(process.env['SLICE'])(`${page}: only the listed mutants survive`, async () => {
+  test(`${page}: only the listed mutants survive`, async () => {
     expect(await passes(trial, undefined)).toBe(true);
     const mutants = mutantsOfFunction(trial);
     const survivors: string[] = [];
@@ -36,7 +36,7 @@ for (const [page, { trial }] of Object.entries(TRIALS))
 
 for (const [page, bugs] of Object.entries(STORAGE_BUGS))
   for (const [name, [find, replace]] of Object.entries(bugs))
-    test.skipIf(process.env['SLICE'])(`${page}: shows the harm if ${name}`, async () => {
+    test(`${page}: shows the harm if ${name}`, async () => {
       const { scenario } = TRIALS[page]!.trial;
       const { text } = (await opened(scenario.id)).editable!;
       const engine = await opened(scenario.id, text.replace(find, replace));

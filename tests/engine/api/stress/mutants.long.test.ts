@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { inCopy } from '../../../../mutants/engine/run.ts';
 import { STRESS_MUTANTS } from '../../../../mutants/engine/stress.ts';
-import { inSlice } from '../../../../scripts/test/slices.ts';
+import { inShard } from '../../../support/shard.ts';
 
 const PARTS = [
   'engine',
@@ -16,7 +16,7 @@ const PARTS = [
 ];
 const SCRIPT = ['tests/engine/api/stress/main.ts', '--seeds=2000'];
 
-for (const mutant of inSlice(STRESS_MUTANTS))
+for (const mutant of inShard(STRESS_MUTANTS))
   test(`caught: ${mutant.name}`, async ({ signal }) => {
     const run = inCopy(mutant, PARTS, (cwd) =>
       promisify(execFile)(process.execPath, SCRIPT, { cwd, signal }),

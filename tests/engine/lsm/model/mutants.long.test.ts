@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { inCopy } from '../../../../mutants/engine/run.ts';
 import { STORAGE_MUTANTS } from '../../../../mutants/engine/storage.ts';
-import { inSlice } from '../../../../scripts/test/slices.ts';
+import { inShard } from '../../../support/shard.ts';
 
 const HELPERS = ['tiers', 'counted-files', 'lent-bytes'].map((name) => `tests/support/${name}.ts`);
 const TESTS = [
@@ -42,7 +42,7 @@ async function failuresOf(copy: string, file: string, signal: AbortSignal): Prom
   );
 }
 
-for (const mutant of inSlice(STORAGE_MUTANTS))
+for (const mutant of inShard(STORAGE_MUTANTS))
   test(`caught: ${mutant.name}`, { timeout: TIMEOUT_MS }, async ({ signal }) => {
     const failures = await inCopy(mutant, PARTS, (copy) => failuresOf(copy, mutant.test, signal));
     expect(failures, `${mutant.test} passes, although ${mutant.why}`).not.toEqual([]);

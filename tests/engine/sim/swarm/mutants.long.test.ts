@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { MUTANTS } from '../../../../mutants/engine/mutants.ts';
 import { hunt } from '../../../../mutants/engine/run.ts';
-import { inSlice } from '../../../../scripts/test/slices.ts';
+import { inShard } from '../../../support/shard.ts';
 
 const SEEDS_MAX = 10_000;
 /** Most mutants are caught sooner than another thread could load the engine. */
@@ -21,7 +21,7 @@ const RARE = [
   'who joins isn’t counted',
 ];
 
-for (const mutant of inSlice(MUTANTS.filter(({ name }) => !RARE.includes(name))))
+for (const mutant of inShard(MUTANTS.filter(({ name }) => !RARE.includes(name))))
   test(`caught: ${mutant.name}`, { timeout: TIMEOUT_MS }, async ({ signal }) => {
     const { how, seeds } = await hunt(mutant, SEEDS_MAX, THREADS, signal);
     const command = `npm run sim:mutants -- "${mutant.name}"`;

@@ -5,7 +5,7 @@ import { OPERATIONS_NAMES } from '../../../../engine/sim/database/operations-sce
 import { SWARM_SCENARIOS } from '../../../../engine/sim/scenarios.ts';
 import { SCALED, SWARM_NAMES } from '../../../../engine/sim/swarms.ts';
 import { reportOf } from '../../../../scripts/sim/report.ts';
-import { inSlice } from '../../../../scripts/test/slices.ts';
+import { inShard } from '../../../support/shard.ts';
 import { expectPassed, seedsFrom } from './seeds.ts';
 
 /** Allows for a slow, busy machine. A seed normally takes less than a second. */
@@ -16,7 +16,7 @@ function seedCountOf(scenario: string): number {
   return OPERATIONS_NAMES.includes(scenario.replace(SCALED, '')) ? 20 : 50;
 }
 
-for (const scenario of inSlice(SWARM_NAMES)) {
+for (const scenario of inShard(SWARM_NAMES)) {
   const seeds = seedsFrom(3, seedCountOf(scenario));
   test(`${scenario}: every seed passes`, { timeout: seeds.length * TIMEOUT_MS_PER_SEED }, () => {
     expectPassed(seeds.map((seed) => reportOf(scenario, seed)));
