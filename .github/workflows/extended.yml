@@ -1,12 +1,10 @@
-# Runs every tier on Linux, with a job for each slice and one for MySQL (docs/testing.md). Publishing
-# the site does not depend on these jobs.
+# Runs every tier on Linux each week, with a job for each shard and one for MySQL (docs/testing.md).
 # In a private repository, where minutes are limited, it runs only by hand (docs/hosting.md).
 name: extended
 
 on:
-  push:
-    branches: [main]
-  pull_request:
+  schedule:
+    - cron: "23 4 * * 6"
   workflow_dispatch:
 
 permissions:
@@ -14,7 +12,6 @@ permissions:
 
 concurrency:
   group: extended-${{ github.ref }}
-  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   test:
@@ -23,11 +20,9 @@ jobs:
       fail-fast: false
       max-parallel: 8 # leaves runners for the site workflow
       matrix:
-        slice: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13]
+        shard: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13]
     runs-on: ubuntu-24.04
     timeout-minutes: 120
-    env:
-      TEST_SLICES: 13 # divides all tests among the jobs of the matrix
     steps:
       - uses: actions/checkout@v7
         with:
@@ -38,7 +33,7 @@ jobs:
           cache: npm
       - name: Allow the user namespaces that the full-disk test and WebKit use
         run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: npm test -- --strict --tier=long --slice=${{ matrix.slice }}
+      - run: npm test -- --strict --tier=long --shard=${{ matrix.shard }}/${{ strategy.job-total }}
       - name: Upload the results of failed tests
         if: failure()
         uses: actions/upload-artifact@v7

@@ -1,12 +1,10 @@
-# Runs the tests on the systems that site.yml does not cover.
-# Publishing the site does not depend on these jobs.
+# Runs the tests each week on the systems that site.yml does not cover.
 # In a private repository, where minutes are limited, it runs only by hand (docs/hosting.md).
 name: platforms
 
 on:
-  push:
-    branches: [main]
-  pull_request:
+  schedule:
+    - cron: "41 4 * * 0"
   workflow_dispatch:
 
 permissions:
@@ -14,7 +12,6 @@ permissions:
 
 concurrency:
   group: platforms-${{ github.ref }}
-  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   system:
@@ -39,7 +36,7 @@ jobs:
         if: ${{ !cancelled() }}
       - name: Run the slower tests of the same files
         if: ${{ !cancelled() }}
-        run: npm test -- unit-tagged
+        run: TEST_TIER=extended npx vitest run --exclude '**/*.extended.*'
       - name: Check that the recorded results are the same on this system
         if: ${{ !cancelled() }}
         run: npm test -- tests/site/chapters/recorded.extended.test.ts

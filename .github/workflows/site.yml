@@ -1,5 +1,5 @@
 # Publishes a push to main to GitHub Pages once the `test` job and the build pass (docs/hosting.md).
-# The other tests are in separate workflows, so that they do not delay the next deployment.
+# The other workflows run on a schedule, so that they do not delay the next deployment.
 name: site
 
 on:
@@ -41,7 +41,7 @@ jobs:
       - run: npm test
       - run: npm run check
       - name: Check the recorded results and the released data
-        run: npm test -- --tier=extended node browser tests/site/chapters/recorded.extended.test.ts tests/compatibility
+        run: npm test -- --tier=extended --unit tests/site/chapters/recorded.extended.test.ts tests/compatibility
       - name: Upload the results of failed tests
         if: failure()
         uses: actions/upload-artifact@v7

@@ -43,7 +43,7 @@ jobs:
       fail-fast: false
       matrix:
         command:
-          - PROPERTY_SEED=${{ github.run_number }} npm test -- unit-tagged
+          - PROPERTY_SEED=${{ github.run_number }} TEST_TIER=extended npx vitest run --exclude '**/*.extended.*'
           - npm run stress -- --from ${{ github.run_number }}000000 --minutes 30
           - npm test -- tests/engine/api/stress/mutants.long.test.ts
           - npm run sim:mutants

@@ -1,3 +1,3 @@
-// This chapter's figure is the kit's disk, which the contributor guides also show.
+// This chapter's figure is the shared disk, which the contributor guides also show.
 
 export { disk } from '../../../systems/disk/scenario.ts';

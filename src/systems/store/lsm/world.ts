@@ -1,4 +1,4 @@
-// The world of the storage lab: the kit's store world with tiny limits, and a client that accepts
+// The world of the storage lab: the store's world with tiny limits, and a client that accepts
 // any key. Flushes and compactions run right after the write that makes them due.
 
 import { Random, type Store, text, utf8 } from '../../../kit/engine.ts';
