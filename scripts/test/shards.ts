@@ -35,7 +35,7 @@ const secondsOf = (path: string): number =>
 
 /** Returns the files of a shard. Each file, longest first, joins the shortest shard so far. */
 export function shardOf(paths: readonly string[], index: number, count: number): string[] {
-  const totals = Array.from({ length: count }, (_, i) => (i === 0 ? SECOND_BUILD_SECONDS : 0));
+  const totals = new Array<number>(count).fill(0).with(0, SECOND_BUILD_SECONDS);
   const longestFirst = paths.toSorted().sort((a, b) => secondsOf(b) - secondsOf(a));
   return longestFirst.filter((path) => {
     if (DIVIDED.includes(path) || UNSHARDED.includes(path)) return DIVIDED.includes(path);

@@ -78,7 +78,7 @@ const groups = [
     'src/kit/page/{carried-write,keep-run.svelte,saved-run}.ts',
   ),
   only('travel', 'src/kit/draw/{ramp,travel.svelte}.ts', 'src/kit/ui/magnification.ts'),
-  only('raft-state', 'src/systems/raft/projection/*.ts'),
+  only('raft-state', 'src/systems/raft/{labels,projection/*}.ts'),
 ];
 
 /**

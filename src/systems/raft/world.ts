@@ -5,6 +5,7 @@
 // leadership so that it can produce the preset states.
 
 import {
+  type ClusterSetup,
   clientsOf,
   clusterWorld,
   majority,
@@ -16,14 +17,13 @@ import {
   type WorldAction,
   type WorldEvent,
   type WorldOptions,
-  type RaftSetup as WorldSetup,
 } from '../../kit/engine.ts';
 import type { Context } from '../../kit/play/scenario.ts';
 import { ms } from '../../kit/text/time.ts';
 import type { RaftAction } from './actions.ts';
 import { producePreset, type RaftControls } from './presets.ts';
 
-export interface RaftSetup extends WorldSetup {
+export interface RaftSetup extends ClusterSetup {
   /** The nodes whose file events are traced. None by default. */
   readonly traceFiles?: NonNullable<WorldOptions['traceFiles']>;
   /** Creates a custom simulator with the same servers and clients. */

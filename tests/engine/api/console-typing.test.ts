@@ -9,7 +9,7 @@ import { CREATORS, EXAMPLES, exampleOf, memberIn } from '../../../engine/console
 import { membersOf } from '../../../engine/console/present.ts';
 import { firstFlush } from '../../../src/chapters/contribute/figures/scenario.ts';
 import { Player } from '../../../src/kit/play/player.svelte.ts';
-import { clusterScenario } from '../../../src/systems/raft/scenario.ts';
+import { raftScenario } from '../../../src/systems/raft/scenario.ts';
 import { storageLab } from '../../../src/systems/store/lsm/scenario.ts';
 import { type Enter, openConsole, pageFigure } from '../../support/console-session.ts';
 
@@ -34,7 +34,7 @@ describe('help', () => {
     'the examples of %s run',
     { tags: 'extended' },
     async (topic) => {
-      const cluster = clusterScenario({ id: 'raft', script: [{ do: 'run', ticks: 500_000 }] });
+      const cluster = raftScenario({ id: 'raft', script: [{ do: 'run', ticks: 500_000 }] });
       const players = [new Player(firstFlush), new Player(cluster), new Player(storageLab)];
       const enter = await openConsole(players.map((player, index) => pageFigure(player, !index)));
       const [help] = await enter(`ferrisdb.help('${topic}')`);
