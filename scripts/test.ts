@@ -2,7 +2,8 @@
 //
 // Installs what is missing, builds the site, runs Vitest and Playwright, and counts their results.
 //
-//   PATH          a test file, a source file, a directory, or a chapter such as tree/compaction
+//   PATH          a test file, a source file, a directory, or a chapter such as tree/compaction;
+//                 for a source file without tests, those of the nearest directory run
 //   --tier=TIER   default, extended or long; each includes those before it
 //   --shard=N/M   only one of M equal parts of the tests
 //   --unit        only Vitest, which needs no build
@@ -35,9 +36,16 @@ function readSelections(): Selection[] {
   const tier = values.tier as Tier | undefined;
   try {
     tiersAfter(tier);
+    const [index = 0, count = 0] = /^\d+\/\d+$/.test(shard ?? '')
+      ? shard!.split('/').map(Number)
+      : [];
+    if (shard !== undefined && !(index >= 1 && index <= count))
+      throw new Error(`There is no shard "${shard}". Write the third of 13 as 3/13.`);
+    if ([ci, shard, paths[0]].filter(Boolean).length > 1 || (ci && tier))
+      throw new Error('A shard takes no PATH, and --ci selects its own tests.');
     if (ci) return rotation();
     if (paths.length === 0) return [{ tier: tier ?? 'default', shard }];
-    return select(paths, tier).map((one) => ({ ...one, shard }));
+    return select(paths, tier);
   } catch (error) {
     return usageError((error as Error).message);
   }
@@ -112,5 +120,5 @@ for (const selection of rest) count += await vitest(selection, hasBrowser);
 if ((await (preparing ?? prepare())) && hasBrowser)
   for (const selection of selections) count += await playwright(selection);
 if (mayBeEmpty && count === 0)
-  addFailure('No test ran. If the tests are in a later tier, pass --tier=long.');
+  addFailure('No test ran. Pass a later --tier, or for a spec, omit --unit.');
 finish();

@@ -289,7 +289,7 @@ export const DATABASE_BODIES = {
       sealed: u64('batches with a lower basis can be deleted', 'sequence'),
       feeder: u16('the coordinator to follow'),
       proxies: list(u16(), u16('number of commit proxies', 'length')),
-      /** Where this server, as a proxy, stores its batches. If empty, values go into the log. */
+      /** The servers that store this proxy's batches. If empty, values go into the log. */
       logServers: list(u16(), u8()),
       ...retainsChanges,
     },

@@ -5,7 +5,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { Tier } from './tiers.ts';
 
@@ -63,11 +63,31 @@ const RUNNERS = {
   },
 };
 
-/** The counts in the JSON report of Vitest or of Playwright, where a flaky test is in neither. */
+/** A file or a group in Playwright's report. */
+interface Suite {
+  readonly file: string;
+  readonly specs: readonly { readonly ok: boolean }[];
+  readonly suites?: readonly Suite[];
+}
+
+/** The JSON report of Vitest, or that of Playwright, in which neither count has the flaky tests. */
 interface Report {
   readonly numPassedTests?: number;
   readonly numFailedTests?: number;
+  readonly testResults?: readonly { readonly name: string; readonly status: string }[];
   readonly stats?: { readonly expected: number; readonly unexpected: number };
+  readonly suites?: readonly Suite[];
+}
+
+function failedFilesOf({ testResults = [], suites = [] }: Report): string[] {
+  const hasFailed = (suite: Suite): boolean =>
+    suite.specs.some(({ ok }) => !ok) || (suite.suites ?? []).some(hasFailed);
+  return [
+    ...testResults
+      .filter(({ status }) => status === 'failed')
+      .map(({ name }) => relative('.', name)),
+    ...suites.filter(hasFailed).map(({ file }) => join('tests', file)),
+  ];
 }
 
 interface RunOptions {
@@ -83,8 +103,8 @@ export async function runTests(
   args: readonly string[],
   { tier, mayBeEmpty = false, env = {} }: RunOptions,
 ): Promise<number> {
-  const command = `TEST_TIER=${tier} npx ${runner} ${args.join(' ')}`.replace(/(.{150}).+/, '$1…');
-  console.log(`\n${command}`);
+  const command = `${runner} ${args.join(' ')}`.replace(/(.{100}).+/, '$1…');
+  console.log(`\nStarting the ${tier} tier: ${command}`);
   using directory = mkdtempDisposableSync(join(tmpdir(), 'ferrisdb-test-'));
   const path = join(directory.path, 'report.json');
   const { script, reporters } = RUNNERS[runner];
@@ -98,7 +118,10 @@ export async function runTests(
   const failed = report.stats?.unexpected ?? report.numFailedTests ?? 0;
   totals.passed += passed;
   const isEmpty = passed === 0 && !(existsSync(path) && mayBeEmpty);
-  if (code !== 0 || failed > 0 || isEmpty) addFailure(command, failed || 1);
+  if (code !== 0 || failed > 0 || isEmpty) {
+    const repeats = failedFilesOf(report).map((file) => `npm test -- --tier=${tier} ${file}`);
+    addFailure(repeats.join('\n  ') || `the ${tier} tier: ${command}`, failed || 1);
+  }
   return passed + failed;
 }
 

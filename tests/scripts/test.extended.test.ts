@@ -13,7 +13,7 @@ const PROJECT = {
   'scripts/setup.mjs': '',
   'scripts/site.mjs': '',
   'vitest.config.mjs': `export default { cacheDir: 'cache', test: { include: ['tests/*.test.ts'] } }`,
-  'playwright.config.mjs': `export default { testMatch: '*.spec.ts' }`,
+  'playwright.config.mjs': `export default { testDir: 'tests', testMatch: '*.spec.ts' }`,
   'tests/a.test.ts': unit(`test('a', () => {})`),
   'tests/a.spec.ts': spec(`test('a', () => {})`),
 };
@@ -34,7 +34,7 @@ test.each([
   ['Playwright exits early', { 'playwright.config.mjs': 'process.exit(0)' }, '3 passed, 1 failed'],
   ['all tests are skipped', { 'tests/a.test.ts': unit(`test.skip('a')`) }, '3 passed, 1 failed'],
   ['there is no spec', { 'tests/a.spec.ts': '' }, '3 passed, 1 failed'],
-])('if %s', (_, changes, counts) => {
+])('if %s', (title, changes, counts) => {
   const cwd = scratch();
   symlinkSync(resolve('node_modules'), join(cwd, 'node_modules'), 'junction');
   for (const [path, text] of Object.entries({ ...PROJECT, ...changes })) {
@@ -44,5 +44,7 @@ test.each([
   const options = { cwd, encoding: 'utf8' } as const;
   const { status, stdout } = spawnSync(process.execPath, [resolve('scripts/test.ts')], options);
   expect(stdout.trimEnd().split('\n').at(-1), stdout).toBe(counts);
+  if (title.match(/a (test|spec) fails/))
+    expect(stdout).toMatch(/--tier=default tests.a\.\w+\.ts\n/);
   expect(status).toBe(counts.endsWith(' 0 failed') ? 0 : 1);
 });

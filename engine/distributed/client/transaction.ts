@@ -33,7 +33,7 @@ export class TransactionFailed extends Error {
 
 const NOTHING = new Uint8Array(0);
 const PAGE_ENTRIES = 1000;
-/** With so few writes, a scan asks for all that they may hide. Share links replay its requests. */
+/** Up to this many writes, a scan requests one spare entry per write, as share links expect. */
 const FEW_WRITES = 16;
 
 export class SteppedTransaction {

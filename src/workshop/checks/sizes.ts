@@ -16,7 +16,7 @@ const writes = (count: number) => times(count, (n) => put('bo', `${n}`));
 const tables = (count: number) =>
   times(count, (n) => [remove(`${(count - 1 - n) * 3}`), put(`${n}`, 'x'), flush]).flat();
 
-/** Each snapshot has a table and a memtable of its own. Half of them are closed early. */
+/** Each snapshot has a separate table and memtable. Half of them are closed early. */
 const snapshots = (count: number) => [
   ...writes(count).flatMap((bo, n) => [bo, flush, compact, put('cy', `${n}`), snapshot(`s${n}`)]),
   ...times(count, (n) => (n % 2 ? close(`s${n}`) : on(`s${n}`, scan()))),

@@ -23,7 +23,7 @@ const components = import.meta.glob<string>('../../../src/**/*.svelte', {
 });
 
 const ids = Object.values(components).flatMap((text) =>
-  /<(?:Cluster|Code|Figure|History)?Exercise\b/.test(text)
+  /<(?:Code|Figure|History|Raft)?Exercise\b/.test(text)
     ? [...text.matchAll(/\bid(?:=|: )["']([a-z-]+\/[a-z0-9-]+)["']/g)].map(([, id = '']) => id)
     : [],
 );
