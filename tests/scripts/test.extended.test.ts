@@ -48,3 +48,15 @@ test.each([
     expect(stdout).toMatch(/--tier=default tests.a\.\w+\.ts\n/);
   expect(status).toBe(counts.endsWith(' 0 failed') ? 0 : 1);
 });
+
+test('--exclude applies to every project, as `npm run check` and `npm run record` expect', () => {
+  const args = [
+    'node_modules/vitest/vitest.mjs',
+    'list',
+    '--filesOnly',
+    '--exclude=tests/{engine,site}/**',
+  ];
+  const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+  expect(stdout).toContain('tests/cli/');
+  expect(stdout).not.toMatch(/tests\/(engine|site)\//);
+});
