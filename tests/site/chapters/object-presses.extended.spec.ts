@@ -1,6 +1,6 @@
 // Presses the objects of the opening figures: each performs its action, or shows its referral.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { CHANGE_TWICE, KILL } from '../../../src/chapters/operation/change-streams/scenario.ts';
 import { captionText } from '../../../src/kit/text/caption.ts';
 import { REFERRALS } from '../../../src/site/referrals.ts';
@@ -12,7 +12,8 @@ import {
   startFigure,
   toTheEnd,
 } from '../../support/browser/figure.ts';
-import { start, watchForTrouble } from '../../support/browser/pages.ts';
+import { start } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 import { mentioning } from '../../support/captions.ts';
 
 /** The page of each figure that has referrals. */
@@ -86,8 +87,7 @@ const lastAction = (figure: Locator) =>
 for (const [id, referrals] of Object.entries(REFERRALS))
   test(`${PAGES[id]}: an object of ${id} names the place for its experiment`, {
     tag: '@phone',
-  }, async ({ page, hasTouch }) => {
-    const trouble = watchForTrouble(page);
+  }, async ({ watched: page, hasTouch }) => {
     await page.goto(`${PAGES[id]}/`);
     const figure = await startFigure(page, id);
     const heightPx = await heightOf(figure);
@@ -103,22 +103,19 @@ for (const [id, referrals] of Object.entries(REFERRALS))
         if (hash) expect(await response.text()).toContain(`id="${hash.slice(1)}"`);
       }
     }
-    expect(trouble).toEqual([]);
   });
 
 for (const [path, selector, action] of ACTIONS)
   test(`${path}: a press on ${selector} performs its action`, { tag: '@phone' }, async ({
-    page,
+    watched: page,
     hasTouch,
   }) => {
-    const trouble = watchForTrouble(page);
     const figure = await open(page, path);
     const heightPx = await heightOf(figure);
     await press(objectIn(figure, selector), hasTouch);
     await expect.poll(() => lastAction(figure)).toEqual(action);
     await toTheEnd(figure);
     expect(await heightOf(figure)).toBe(heightPx);
-    expect(trouble).toEqual([]);
   });
 
 test('distribution/replica-lag: a referral pauses the press, and does not skip it', async ({

@@ -1,11 +1,12 @@
 // Steps every figure of every chapter forward and back, and checks the rules of a story
 // (docs/decisions/0077-stories.md). Set SHOW_STORIES to print each story.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { openTools } from '../../support/browser/figure.ts';
 import { CHAPTERS } from '../../support/browser/opening-figures.ts';
-import { start, useTheme, watchForTrouble } from '../../support/browser/pages.ts';
+import { start, useTheme } from '../../support/browser/pages.ts';
 import { type Shown, shownBy, walk } from '../../support/browser/stepping.ts';
+import { test } from '../../support/browser/test.ts';
 
 /** This figure shows what the real clock does to a simulation. */
 const READS_THE_CLOCK = 'twins';
@@ -107,8 +108,9 @@ async function checkMore(figure: Locator): Promise<void> {
 }
 
 for (const path of CHAPTERS)
-  test(`${path}: Step tells each figure's story, and Back retraces it`, async ({ page }) => {
-    const trouble = watchForTrouble(page);
+  test(`${path}: Step tells each figure's story, and Back retraces it`, async ({
+    watched: page,
+  }) => {
     await useTheme(page, 'light');
     await page.setViewportSize({ width: 1280, height: 650 });
     await page.goto(path);
@@ -127,5 +129,4 @@ for (const path of CHAPTERS)
     }
     expect(page.url()).toBe(address);
     await expect(page.locator('.exercise .verdict[data-verdict="right"]')).toHaveCount(0);
-    expect(trouble).toEqual([]);
   });

@@ -1,9 +1,10 @@
 // Makes the suggested press of every chapter's opening figure, and steps through what it plays.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { captionOf, type Hooked, press } from '../../support/browser/figure.ts';
 import { CHAPTERS } from '../../support/browser/opening-figures.ts';
-import { start, useTheme, watchForTrouble } from '../../support/browser/pages.ts';
+import { start, useTheme } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 
 /** Waits for the step to finish, and reports whether playback would have passed over it. */
 async function stopsAtDetail(root: Element): Promise<boolean> {
@@ -14,10 +15,9 @@ async function stopsAtDetail(root: Element): Promise<boolean> {
 
 for (const path of CHAPTERS)
   test(`${path}: the suggested press plays one to five steps, and nothing shifts`, async ({
-    page,
+    watched: page,
     hasTouch,
   }) => {
-    const trouble = watchForTrouble(page);
     await useTheme(page, 'light');
     for (const width of [1280, 390]) {
       await page.setViewportSize({ width, height: 900 });
@@ -56,5 +56,4 @@ for (const path of CHAPTERS)
         expect.soft(Math.abs((await captionHeight()) - captionPx), where).toBeLessThanOrEqual(1);
       }
     }
-    expect(trouble).toEqual([]);
   });

@@ -1,7 +1,7 @@
 // Tests cues in a browser, with their figure in the margin and as a sheet. The build has already
 // checked the outcome of each.
 
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { logBytes } from '../../../src/chapters/durability/log-bytes/scenario.ts';
 import { DELETE, FLUSH, memtable } from '../../../src/chapters/tree/memtable/scenario.ts';
 import { faultsOfCues, PAGES_WITH_CUES } from '../../support/browser/cues.ts';
@@ -12,7 +12,8 @@ import {
   startFigure,
   toTheEnd,
 } from '../../support/browser/figure.ts';
-import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { overflowPx, violations } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 import { captionFor } from '../../support/captions.ts';
 
 const LAPTOP = { width: 1280, height: 650 };
@@ -32,13 +33,11 @@ for (const path of PAGES_WITH_CUES)
   for (const [size, tag] of WINDOWS)
     test(`${path}: every cue shows its result at a width of ${size.width}`, {
       tag: path === SAMPLE && size === LAPTOP ? [] : [...tag],
-    }, async ({ page }) => {
-      const trouble = watchForTrouble(page);
+    }, async ({ watched: page }) => {
       await page.setViewportSize(size);
       await page.goto(path);
       expect(await page.evaluate(faultsOfCues)).toEqual([]);
       expect(await overflowPx(page)).toBe(0);
-      expect(trouble).toEqual([]);
     });
 
 test.describe('a page with cues', { tag: '@extended' }, () => {

@@ -2,16 +2,12 @@
 // never runs code.
 
 import { readFileSync } from 'node:fs';
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { SHORT_PHONE } from '../../support/browser/devices.ts';
 import { editorOf, writeCode } from '../../support/browser/editor.ts';
 import { startExercise } from '../../support/browser/figure.ts';
-import {
-  overflowPx,
-  readToTheEnd,
-  violations,
-  watchForTrouble,
-} from '../../support/browser/pages.ts';
+import { overflowPx, readToTheEnd, violations } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 
 const PAGE = 'contribute/exercises/';
 const KEY = 'ferrisdb.progress';
@@ -40,8 +36,7 @@ async function seeTheEnd(page: Page): Promise<void> {
 
 test('figure exercise: the verdict appears when the run ends, and is saved', {
   tag: '@phone',
-}, async ({ page }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page }) => {
   await open(page);
   const exercise = figure(page);
   await exercise.getByRole('slider').fill('1');
@@ -54,7 +49,6 @@ test('figure exercise: the verdict appears when the run ends, and is saved', {
   await page.reload();
   await readToTheEnd(page);
   await expect(exercise.locator('.block-label')).toContainText('solved');
-  expect(trouble).toEqual([]);
 });
 
 test('figure exercise: hints open one at a time, and the solution earns no credit', {

@@ -1,9 +1,9 @@
 // Operates a cluster figure with the keyboard alone, from tabbing to it through sharing a link. The
 // test runs no script that changes the page, and the focus is never lost.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { moment, openElsewhere, startFigure, tabTo } from '../../support/browser/figure.ts';
-import { watchForTrouble } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 
 const FIGURES = [
   { path: 'distribution/election/', id: 'election', tabsToTheRing: 1 },
@@ -23,10 +23,9 @@ async function downTo(control: Locator): Promise<void> {
 
 for (const { path, id, tabsToTheRing } of FIGURES)
   test(`${path}: reached, played, stepped, crashed, branched and shared by keys alone`, async ({
-    page,
+    watched: page,
     browser,
   }) => {
-    const trouble = watchForTrouble(page);
     const { keyboard } = page;
     await page.goto(path);
     const figure = page.locator(`[data-figure="${id}"]`);
@@ -94,7 +93,6 @@ for (const { path, id, tabsToTheRing } of FIGURES)
       await expect.poll(() => moment(there)).toEqual(await moment(figure));
       await other.context().close();
     });
-    expect(trouble).toEqual([]);
   });
 
 test.describe('before hydration', { tag: '@long' }, () => {

@@ -1,6 +1,6 @@
 // Tests that a figure handles every press: buttons during playback, links, and the very first press.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import {
   captionOf,
   moment,
@@ -10,7 +10,8 @@ import {
   startSweep,
   toTheEnd,
 } from '../../support/browser/figure.ts';
-import { ignoreIdlePointer, saveData, watchForTrouble } from '../../support/browser/pages.ts';
+import { ignoreIdlePointer, saveData } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 
 const TABLE = 'memory/key-value-store/';
 
@@ -73,8 +74,9 @@ test('a linked figure is positioned directly below the page header', async ({ pa
   expect(await top()).toBeGreaterThanOrEqual(0);
 });
 
-test('after a violation the figure explains why its buttons are disabled', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('after a violation the figure explains why its buttons are disabled', async ({
+  watched: page,
+}) => {
   await page.goto('distribution/real-log/');
   const figure = await startFigure(page, 'two-leaders');
   const exercise = page.locator('[data-exercise="real-log/two-leaders"]');
@@ -86,7 +88,6 @@ test('after a violation the figure explains why its buttons are disabled', async
   await expect(figure.getByRole('button', { name: 'Run 400 ms' })).toBeDisabled();
   await figure.getByRole('button', { name: 'Step back' }).click();
   await expect(captionOf(figure)).not.toBeEmpty();
-  expect(trouble).toEqual([]);
 });
 
 test('the first tap on Start starts the load', { tag: '@phone' }, async ({ page, hasTouch }) => {

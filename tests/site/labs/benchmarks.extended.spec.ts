@@ -1,11 +1,12 @@
 // Tests that the Benchmarks page shows the recorded run and can run a small benchmark.
 
 import { readFileSync } from 'node:fs';
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import type { Results } from '../../../bench/results.ts';
 import { suiteKey } from '../../../src/labs/benchmarks/results.ts';
 import { chartGroups, times } from '../../../src/labs/benchmarks/views.ts';
-import { overflowPx, watchForTrouble } from '../../support/browser/pages.ts';
+import { overflowPx } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 
 const PATH = 'lab/benchmarks/';
 const RECORDED = new URL('../../../bench/results/recorded.json', import.meta.url);
@@ -32,8 +33,7 @@ const leftovers = (page: Page) =>
     return [...names, ...databases.map(({ name }) => name ?? '')];
   });
 
-test('the page shows the numbers of the recorded run', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('the page shows the numbers of the recorded run', async ({ watched: page }) => {
   await page.goto(PATH);
   const text = (await page.locator('main').textContent()) ?? '';
   for (const suite of recorded.suites) expect(text).toContain(recorded.runs[suiteKey(suite)]?.date);
@@ -44,7 +44,6 @@ test('the page shows the numbers of the recorded run', async ({ page }) => {
   await expect(page.locator('[data-long-run]')).toHaveCount(recorded.long.length);
   for (const { workloads } of recorded.suites)
     for (const { name } of workloads) expect(text).toContain(name);
-  expect(trouble).toEqual([]);
 });
 
 test('the chart fits the first screen, and a row leads to its details', async ({ page }) => {
@@ -75,8 +74,7 @@ test('nothing on the page is wider than the screen', { tag: '@phone' }, async ({
 
 test('the button runs a small benchmark, by keyboard alone, and cleans up', {
   tag: '@long',
-}, async ({ page }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page }) => {
   const run = await open(page);
   await run.getByRole('button', { name: 'Run it here' }).focus();
   await page.keyboard.press('Enter');
@@ -89,7 +87,6 @@ test('the button runs a small benchmark, by keyboard alone, and cleans up', {
   for (const row of await rows.all())
     await expect(row).toContainText(/^\s*[a-z0-9-]+\s*[\d,]+\s*[\d,]+\s*[\d.]+×\s*[\d.]+×\s*$/);
   expect(await leftovers(page)).toEqual([]);
-  expect(trouble).toEqual([]);
 });
 
 test('a run can be stopped, leaves nothing behind, and another one can begin', async ({ page }) => {

@@ -1,7 +1,7 @@
 // Wins the challenges with their on-screen controls, and opens the links that the wins produce.
 
 import { readFileSync } from 'node:fs';
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { PROGRESS_KEY } from '../../../src/kit/page/progress-key.ts';
 import { captionText } from '../../../src/kit/text/caption.ts';
 import { CHALLENGES, challengeOf } from '../../../src/labs/challenges/challenges.ts';
@@ -9,7 +9,8 @@ import { MOVES, type Move } from '../../../src/labs/challenges/moves.ts';
 import { replayOf } from '../../../src/labs/challenges/replay.ts';
 import { INCIDENTS } from '../../../src/labs/live/incidents/incidents.ts';
 import { press, startFigure, tabTo, toTheEnd } from '../../support/browser/figure.ts';
-import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { overflowPx, violations } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 import { rescueOf } from './challenge-run.ts';
 
 /** Returns the label of the button that makes a move. */
@@ -73,8 +74,7 @@ async function linkOf(result: Locator): Promise<string> {
 
 test('a win is saved, and its link replays it without counting as a win', {
   tag: '@phone',
-}, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch }) => {
   const result = await win(page, 'fsync', hasTouch);
   const headline = 'I lost $30 by turning off fsync, in four moves.';
   await expect(result).toContainText(headline);
@@ -95,7 +95,6 @@ test('a win is saved, and its link replays it without counting as a win', {
   await toTheEnd(figure);
   await expect(result).toContainText(headline);
   expect(await page.evaluate((key) => localStorage.getItem(key), PROGRESS_KEY)).toBeNull();
-  expect(trouble).toEqual([]);
 });
 
 for (const [size, use] of Object.entries({
@@ -106,15 +105,13 @@ for (const [size, use] of Object.entries({
     test.use(use);
 
     for (const { id, product } of CHALLENGES)
-      test(`${id} is won with its controls`, async ({ page, hasTouch }) => {
-        const trouble = watchForTrouble(page);
+      test(`${id} is won with its controls`, async ({ watched: page, hasTouch }) => {
         const result = await win(page, id, hasTouch);
         await expect(result).toContainText(product.setting);
         await expect(result).toContainText('which is correct');
         expect(await violations(page)).toEqual([]);
         await page.goto('challenges/');
         await expect(page.locator('main .solved-sign')).toHaveCount(1);
-        expect(trouble).toEqual([]);
       });
   });
 

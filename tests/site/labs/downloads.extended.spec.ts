@@ -1,9 +1,9 @@
 // Downloads a file from one page of the site, and opens it in the inspector.
 
 import { readFileSync } from 'node:fs';
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { startExercise, startFigure, toTheEnd } from '../../support/browser/figure.ts';
-import { watchForTrouble } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 
 interface Saved {
   name: string;
@@ -36,8 +36,7 @@ async function openInspector(page: Page) {
 
 test('the storage lab’s archive opens, and so does a file downloaded from it', {
   tag: '@phone',
-}, async ({ page }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page }) => {
   await page.goto('lab/storage/');
   const lab = await startFigure(page, 'storage');
   await button(lab, 'Put').click();
@@ -57,11 +56,11 @@ test('the storage lab’s archive opens, and so does a file downloaded from it',
 
   await choose({ ...zip, buffer: zip.buffer.subarray(0, 100) });
   await expect(inspector.getByRole('status').first()).toContainText('can’t be listed');
-  expect(trouble).toEqual([]);
 });
 
-test('the workbench’s backup and export are explained, also when damaged', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('the workbench’s backup and export are explained, also when damaged', async ({
+  watched: page,
+}) => {
   await page.goto('lab/workbench/');
   const bench = page.locator('[data-workbench]');
   await bench.dispatchEvent('pointerover');
@@ -86,7 +85,6 @@ test('the workbench’s backup and export are explained, also when damaged', asy
     await inspector.getByRole('combobox', { name: 'go to' }).selectOption('the end');
     await expect(damage).toContainText('the file is truncated');
   }
-  expect(trouble).toEqual([]);
 });
 
 test('a workshop project is listed as text files', async ({ page }) => {

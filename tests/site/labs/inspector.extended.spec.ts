@@ -1,8 +1,8 @@
 // Tests the file inspector: listing the storage lab's files, picking a file, and changing a byte.
 
 import { writeFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
-import { watchForTrouble } from '../../support/browser/pages.ts';
+import { expect, type Page } from '@playwright/test';
+import { test } from '../../support/browser/test.ts';
 import { orderFiles } from './order-files.ts';
 
 const PAGE = 'lab/inspector/';
@@ -17,8 +17,7 @@ async function open(page: Page) {
 
 test('shows the bytes of a compressed table, and detects a changed byte', {
   tag: '@phone',
-}, async ({ page }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page }) => {
   const inspector = await open(page);
   const name = '000006.sst';
   const buffer = Buffer.from(orderFiles().get(name)!);
@@ -34,7 +33,6 @@ test('shows the bytes of a compressed table, and detects a changed byte', {
   await expect(inspector.locator('.damage')).toContainText('checksum mismatch or invalid codec');
   await inspector.getByRole('button', { name: 'Undo all changes' }).click();
   await expect(inspector.locator('.damage')).toContainText('All checksums in view are valid');
-  expect(trouble).toEqual([]);
 });
 
 test('opens a large file of unknown format', async ({ page }) => {
@@ -63,9 +61,8 @@ test('by keyboard: moves between bytes, and two digits overwrite a byte', async 
 });
 
 test('finds a database stored in this browser and opens its log while it is in use', async ({
-  page,
+  watched: page,
 }) => {
-  const trouble = watchForTrouble(page);
   const inspector = await open(page);
   const look = inspector.getByRole('button', { name: 'Browser databases' });
   const kept = inspector.getByRole('combobox', { name: 'File' });
@@ -86,13 +83,11 @@ test('finds a database stored in this browser and opens its log while it is in u
   await expect(inspector.locator('.what')).toContainText('a write-ahead log');
   await expect(inspector.locator('.damage')).toContainText('All checksums in view are valid');
   await expect(inspector.getByRole('list', { name: 'Fields' })).toContainText('cobalt');
-  expect(trouble).toEqual([]);
 });
 
 test('a file that is dropped is read, and a drag that goes elsewhere changes nothing', async ({
-  page,
+  watched: page,
 }, testInfo) => {
-  const trouble = watchForTrouble(page);
   const inspector = await open(page);
   const file = testInfo.outputPath('000009.sst');
   writeFileSync(file, Buffer.alloc(3000, 7));
@@ -114,5 +109,4 @@ test('a file that is dropped is read, and a drag that goes elsewhere changes not
   await expect(inspector.locator('.what')).toContainText('a sorted table, 3,000 bytes');
   await expect(inspector).not.toHaveAttribute('data-over');
   await expect(inspector.locator('.damage')).toContainText('Corruption found');
-  expect(trouble).toEqual([]);
 });

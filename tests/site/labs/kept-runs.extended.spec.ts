@@ -1,6 +1,6 @@
 // Tests that the storage, transaction and Raft labs keep the reader's run.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { rootBranch } from '../../../src/kit/play/branches.ts';
 import { EVENTS_MAX, run, scriptOf } from '../../../src/kit/play/history.ts';
 import { encodeLink } from '../../../src/kit/play/link.ts';
@@ -10,7 +10,7 @@ import { clusterOfSize } from '../../../src/labs/world/scenario.ts';
 import { crash } from '../../../src/systems/raft/moves.ts';
 import { storageLab } from '../../../src/systems/store/lsm/scenario.ts';
 import { type Hooked, moment, share, startFigure, toTheEnd } from '../../support/browser/figure.ts';
-import { watchForTrouble } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 
 const RAFT = 'lab/world/';
 const five = clusterOfSize(5);
@@ -49,9 +49,8 @@ for (const [path, scenario, linked] of LABS) {
   const open = (page: Page) => page.goto(path).then(() => startFigure(page, scenario.id));
 
   test(`${path} keeps the run across reloads, links and Back`, { tag: '@phone' }, async ({
-    page,
+    watched: page,
   }) => {
-    const trouble = watchForTrouble(page);
     const lab = await open(page);
     const work = await put(lab, 'okapi');
     await page.reload();
@@ -73,7 +72,6 @@ for (const [path, scenario, linked] of LABS) {
     await page.goto('lab/');
     await page.locator(`main a[href$="${path}"]`).first().click();
     expect(await shown(page)).toEqual(work);
-    expect(trouble).toEqual([]);
   });
 
   test(`${path} sets the reader’s run aside for a link`, { tag: '@phone' }, async ({ page }) => {
@@ -140,8 +138,9 @@ test('a preset is kept, and Start over discards it', async ({ page }) => {
   expect(await moment(await startFigure(page, five.id))).toEqual(start);
 });
 
-test('each cluster and seed has its own run, and so has each browser tab', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('each cluster and seed has its own run, and so has each browser tab', async ({
+  watched: page,
+}) => {
   await page.goto(RAFT);
   const start = await moment(await startFigure(page, five.id));
   const first = await put(await startFigure(page, five.id), 'okapi');
@@ -163,7 +162,6 @@ test('each cluster and seed has its own run, and so has each browser tab', async
   expect(await moment(await choose(page, five.id, five.seed))).toEqual(first);
   await page.reload();
   expect(await moment(await startFigure(page, five.id))).toEqual(first);
-  expect(trouble).toEqual([]);
 });
 
 test('Show uses the seed in its field, even after a link with another seed', async ({ page }) => {

@@ -1,7 +1,7 @@
 // Tests the live cluster with mouse, touch and keyboard. Most tests advance virtual time directly,
 // because a failover plays for ten seconds.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import type { DatabaseConsole } from '../../../engine/console/database-console.ts';
 import { drawDatabase } from '../../../engine/sim/database/database-plan.ts';
 import { linkOf } from '../../../scripts/sim/story.ts';
@@ -9,7 +9,8 @@ import type { LivePlayer } from '../../../src/kit/play/live-player.svelte.ts';
 import type { DatabaseSource } from '../../../src/labs/live/run/database-source.svelte.ts';
 import { SHORT_PHONE } from '../../support/browser/devices.ts';
 import { press } from '../../support/browser/figure.ts';
-import { overflowPx, start, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { overflowPx, start, violations } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 import { mentioning } from '../../support/captions.ts';
 
 type Hooked = HTMLElement & { readonly ferrisFigure: LivePlayer<DatabaseSource> };
@@ -69,10 +70,9 @@ test('on a phone, killing the leader shows every server, and the button stays', 
 });
 
 test('the leader is killed, another takes over, and the total stays', { tag: '@phone' }, async ({
-  page,
+  watched: page,
   hasTouch,
 }) => {
-  const trouble = watchForTrouble(page);
   const figure = await open(page);
   await expect(button(figure, 'Pause'), 'reduced motion starts paused').toHaveCount(0);
   await figure.evaluate((root) => root.scrollIntoView());
@@ -89,7 +89,6 @@ test('the leader is killed, another takes over, and the total stays', { tag: '@p
   await press(button(figure, 'Pull the plug'), hasTouch);
   await expect(button(figure, 'Storage server S2, off')).toBeVisible();
   expect(await overflowPx(page)).toBe(0);
-  expect(trouble).toEqual([]);
 });
 
 test('a server is added, and a range is dragged onto it', { tag: '@phone' }, async ({
@@ -216,13 +215,11 @@ test('the keyboard rewinds, returns and plays', async ({ page }) => {
   await expect.poll(() => nowTicks(figure)).toBeGreaterThan(endTicks);
 });
 
-test('the link of a swarm run opens that run', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('the link of a swarm run opens that run', async ({ watched: page }) => {
   await page.goto(PAGE + new URL(linkOf({ scenario: 'database', seed: 4 })).hash);
   const figure = page.locator('[data-live][data-state="ready"]');
   await expect(figure).toContainText('Swarm run 4');
   expect(await nowTicks(figure)).toBe(drawDatabase(4).healTicks);
-  expect(trouble).toEqual([]);
 });
 
 test('a link from the console opens its run', { tag: '@phone' }, async ({ page }) => {

@@ -1,11 +1,12 @@
 // Works through an incident of the live cluster. Unit tests cover every incident's remedies.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { PROGRESS_KEY } from '../../../src/kit/page/progress-key.ts';
 import type { LivePlayer } from '../../../src/kit/play/live-player.svelte.ts';
 import type { DatabaseSource } from '../../../src/labs/live/run/database-source.svelte.ts';
 import { press } from '../../support/browser/figure.ts';
-import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { overflowPx, violations } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 
 type Hooked = HTMLElement & { readonly ferrisFigure: LivePlayer<DatabaseSource> };
 
@@ -20,10 +21,9 @@ const advance = (figure: Locator, ms: number) =>
   }, ms * 1_000);
 
 test('an incident is diagnosed, resolved and recorded', { tag: '@phone' }, async ({
-  page,
+  watched: page,
   hasTouch,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   // The incident is chosen before the figure's script arrives.
   const { promise: chosen, resolve: release } = Promise.withResolvers<void>();
@@ -61,7 +61,6 @@ test('an incident is diagnosed, resolved and recorded', { tag: '@phone' }, async
   await expect(verdict).toContainText('Resolved. You chose to replace A’s disk.');
   await expect(panel.getByRole('link', { name: 'Log replication' })).toBeVisible();
   await expect.poll(stored).toMatch(/"database\/incident-slow-disk":\{[^}]*"solved"/);
-  expect(trouble).toEqual([]);
 });
 
 test('a chapter’s link opens its incident', async ({ page }) => {

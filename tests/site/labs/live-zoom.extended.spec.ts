@@ -1,9 +1,10 @@
 // Tests zooming into the live cluster: each level, the way back out, and that the run is unchanged.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import type { LivePlayer } from '../../../src/kit/play/live-player.svelte.ts';
 import type { DatabaseSource } from '../../../src/labs/live/run/database-source.svelte.ts';
-import { overflowPx, start, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { overflowPx, start, violations } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 
 type Live = HTMLElement & { ferrisFigure: LivePlayer<DatabaseSource> };
 
@@ -44,8 +45,7 @@ function advance(figure: Locator, ms: number): Promise<void> {
 
 test('a transfer leads to its bytes and back by keyboard, without moving the run', {
   tag: '@phone',
-}, async ({ page }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page }) => {
   const figure = await openPaused(page);
   const before = await positionOf(figure);
   const level = figure.locator('[aria-current="location"]');
@@ -79,11 +79,9 @@ test('a transfer leads to its bytes and back by keyboard, without moving the run
   for (let i = 0; i < 3; i++) await page.keyboard.press('Escape');
   await expect(follow).toBeFocused();
   expect(await positionOf(figure)).toEqual(before);
-  expect(trouble).toEqual([]);
 });
 
-test('the zoomed views keep up with the run', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('the zoomed views keep up with the run', async ({ watched: page }) => {
   const figure = await openPaused(page);
   await figure.locator('.flight[data-cargo="committed"]').first().click();
   const level = figure.locator('[aria-current="location"]');
@@ -111,7 +109,6 @@ test('the zoomed views keep up with the run', async ({ page }) => {
   await expect(figure).toContainText(/Ann’s balance of \$\d+/);
   await advance(figure, 5_000);
   await expect(figure).toContainText('This SSTable does not exist at this instant');
-  expect(trouble).toEqual([]);
 });
 
 /** Returns the text of each element that overlaps an element with the selector `cover`. */

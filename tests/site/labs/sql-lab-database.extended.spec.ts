@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import {
   captionOf,
   moment,
@@ -11,7 +11,8 @@ import {
   startFigure,
   toTheEnd,
 } from '../../support/browser/figure.ts';
-import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { overflowPx, violations } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 import { mentioning } from '../../support/captions.ts';
 
 const SLOW = { timeout: 60_000 };
@@ -49,10 +50,9 @@ async function openLab(page: Page): Promise<Locator> {
 }
 
 test('a logged query is fixed with an index, and a link replays it', { tag: '@long' }, async ({
-  page,
+  watched: page,
   browser,
 }) => {
-  const trouble = watchForTrouble(page);
   const files = applicationFiles();
   await page.setViewportSize({ width: 390, height: 844 });
   const lab = await openLab(page);
@@ -95,7 +95,6 @@ test('a logged query is fixed with an index, and a link replays it', { tag: '@lo
   await expect(advice).toContainText('read 500 keys for 1 row', SLOW);
   await buttonOf(lab, 'Back to the sample').click();
   await expect(panelOf(lab, 'Tables')).toContainText('customers', SLOW);
-  expect(trouble).toEqual([]);
 });
 
 test('a dropped dump survives failures and Stop', { tag: '@long' }, async ({ page }) => {

@@ -1,6 +1,6 @@
 // The SQL lab: the guided fix of a slow query, typed statements, and the reader's own CSV file.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import {
   captionOf,
   moment,
@@ -11,7 +11,7 @@ import {
   startFigure,
   toTheEnd,
 } from '../../support/browser/figure.ts';
-import { watchForTrouble } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 import { mentioning } from '../../support/captions.ts';
 
 /** The first action loads 10,000 rows. */
@@ -88,10 +88,9 @@ for (const [width, height] of [
   });
 
 test('an index that is added during a crash reduces 10,000 keys to 12', { tag: '@phone' }, async ({
-  page,
+  watched: page,
   hasTouch,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto('lab/sql/');
   const lab = await startFigure(page, 'sql-lab');
   await press(lab.getByRole('tab', { name: 'Servers and crashes' }), hasTouch);
@@ -111,7 +110,6 @@ test('an index that is added during a crash reduces 10,000 keys to 12', { tag: '
   await press(nextStep, hasTouch);
   await endsWith(lab, mentioning('12 keys', '6 rows'));
   await expect(lab.locator('[data-panel="Plan"]')).toContainText('Index Scan');
-  expect(trouble).toEqual([]);
 });
 
 test('typed statements conflict, and errors show their position', async ({ page }) => {

@@ -1,6 +1,6 @@
 // Tests the storage lab in a browser: a key's whole life, the layout, reloads, links and the console.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { storageLab } from '../../../src/systems/store/lsm/scenario.ts';
 import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import {
@@ -12,7 +12,8 @@ import {
   startFigure,
   toTheEnd,
 } from '../../support/browser/figure.ts';
-import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { overflowPx, violations } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 import { captionFor, promptOf } from '../../support/captions.ts';
 
 async function open(page: Page): Promise<Locator> {
@@ -32,8 +33,7 @@ async function act(lab: Locator, ...names: string[]): Promise<void> {
 
 test('a name is stored, found in a table, deleted, compacted away and lost', {
   tag: '@phone',
-}, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch }) => {
   const lab = await open(page);
   await keyField(lab).fill('李雷');
   await act(lab, 'Put', 'Flush', 'Delete');
@@ -58,7 +58,6 @@ test('a name is stored, found in a table, deleted, compacted away and lost', {
     { do: 'cut' },
     { do: 'restart' },
   ]);
-  expect(trouble).toEqual([]);
 });
 
 test('the suggested presses erase a name from every file', { tag: '@phone' }, async ({

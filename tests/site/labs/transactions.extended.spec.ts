@@ -1,6 +1,6 @@
 // Tests the transaction lab in a browser: the reader's own keys, the layout, links and the console.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { transactionLab } from '../../../src/labs/transactions/scenario.ts';
 import { expectCaptionAfter } from '../../support/browser/captions.ts';
 import {
@@ -10,7 +10,8 @@ import {
   startFigure,
   toTheEnd,
 } from '../../support/browser/figure.ts';
-import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { overflowPx, violations } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 import { captionFor } from '../../support/captions.ts';
 
 async function open(page: Page, fragment = ''): Promise<Locator> {
@@ -36,8 +37,7 @@ async function perform(lab: Locator, script: string): Promise<void> {
 
 test('a conflict on the reader’s key is a lost update at read committed', {
   tag: '@phone',
-}, async ({ page, browser }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, browser }) => {
   const lab = await open(page);
   const { height } = (await lab.boundingBox())!;
   await perform(lab, 'Ann Get <b>李, Bob Get, Ann Put, Bob Put, Ann Commit, Bob Commit');
@@ -53,7 +53,6 @@ test('a conflict on the reader’s key is a lost update at read committed', {
   expect((await lab.boundingBox())?.height).toBe(height);
   expect(await overflowPx(page)).toBe(0);
   await sharesItsMoment(lab, browser);
-  expect(trouble).toEqual([]);
 });
 
 test('a phantom’s bar begins inside the band of a scan that found nothing', async ({ page }) => {

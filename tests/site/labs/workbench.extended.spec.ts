@@ -1,14 +1,14 @@
 // Tests the workbench: a real database in the browser, a workload on it, and every button.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import {
   overflowPx,
   switchTheme,
   THEMES,
   useTheme,
   violations,
-  watchForTrouble,
 } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 
 const PATH = 'lab/workbench/';
 
@@ -51,9 +51,8 @@ async function opfsNames(page: Page): Promise<string[]> {
 }
 
 test('a workload fills the levels, pauses and stops, and its data persists until deleted', async ({
-  page,
+  watched: page,
 }) => {
-  const trouble = watchForTrouble(page);
   const bench = await open(page);
   await bench.getByText('Change the workload').click();
   await press(bench, 'Random overwrites');
@@ -78,7 +77,6 @@ test('a workload fills the levels, pauses and stops, and its data persists until
   await press(bench, 'Really delete it?');
   await expect(said(bench)).toContainText('deleted');
   expect(await opfsNames(page)).toEqual([]);
-  expect(trouble).toEqual([]);
 });
 
 test('options can change during a run, and rejected values are reported', async ({ page }) => {
@@ -111,8 +109,7 @@ test('options can change during a run, and rejected values are reported', async 
   await expect(option(bench, 'compaction').getByRole('combobox')).toHaveValue('leveled');
 });
 
-test('every button does what it says, under load', { tag: '@phone' }, async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('every button does what it says, under load', { tag: '@phone' }, async ({ watched: page }) => {
   const bench = await open(page);
   await startLoad(bench);
   await press(bench, 'Flush');
@@ -145,7 +142,6 @@ test('every button does what it says, under load', { tag: '@phone' }, async ({ p
   await expect(said(bench)).toContainText(/Writes: [\d,]+\. Recovered: [\d,]+\. Lost: 0\./);
   await expect(bench).toHaveAttribute('data-load', 'running');
   await expect(fact(bench, 'writes per second')).not.toHaveText('0');
-  expect(trouble).toEqual([]);
 });
 
 test('the workbench works by keyboard alone', async ({ page }) => {

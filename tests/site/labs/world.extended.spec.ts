@@ -1,7 +1,7 @@
 // Tests the lab page: worlds of any size, swarm runs selected by seed, and links from the console.
 // Each run must have the same trace hash as in Node.
 
-import { type Browser, expect, type Locator, type Page, test } from '@playwright/test';
+import { type Browser, expect, type Locator, type Page } from '@playwright/test';
 import { ClusterConsole } from '../../../engine/console/cluster-console.ts';
 import { EVENTS_MAX, run, scriptOf } from '../../../src/kit/play/history.ts';
 import { encodeLink } from '../../../src/kit/play/link.ts';
@@ -20,7 +20,8 @@ import {
   startFigure,
   toTheEnd,
 } from '../../support/browser/figure.ts';
-import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { overflowPx, violations } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 import { mentioning } from '../../support/captions.ts';
 
 const PAGE = 'lab/world/';
@@ -36,10 +37,9 @@ async function show(page: Page, world: string, seed: number, hasTouch: boolean):
 }
 
 test('a chosen size and seed give the same run as in Node', { tag: '@phone' }, async ({
-  page,
+  watched: page,
   hasTouch,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   await show(page, 'world-3', 11, hasTouch === true);
   await expect(page.locator('[data-figure="world-3"] .log-map')).toBeInViewport({ ratio: 0.99 });
@@ -48,11 +48,9 @@ test('a chosen size and seed give the same run as in Node', { tag: '@phone' }, a
   const world = clusterOfSize(3);
   expect((await moment(figure)).hash).toBe(run(world, { ...scriptOf(world), seed: 11 }).hash);
   expect(await overflowPx(page)).toBe(0);
-  expect(trouble).toEqual([]);
 });
 
-test('a swarm run is opened by its name and seed', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('a swarm run is opened by its name and seed', async ({ watched: page }) => {
   await page.goto(PAGE);
   await show(page, 'swarm-raft-3', 4, false);
   const figure = await startFigure(page, 'swarm-raft-3');
@@ -60,7 +58,6 @@ test('a swarm run is opened by its name and seed', async ({ page }) => {
   if (!world) throw new Error('no such scenario');
   expect((await moment(figure)).hash).toBe(run(world, { ...scriptOf(world), seed: 4 }).hash);
   await toTheEnd(figure);
-  expect(trouble).toEqual([]);
 });
 
 test('a link opens a swarm run in an embed', async ({ page }) => {
@@ -115,8 +112,7 @@ async function hashOf(browser: Browser, link: string): Promise<string> {
 
 test('a reader commits a key, loses a write and is refused a vote, with the servers’ menus', {
   tag: '@phone',
-}, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'world-5');
   const use = async (name: string) => {
@@ -152,7 +148,6 @@ test('a reader commits a key, loses a write and is refused a vote, with the serv
   await expect(figure.getByRole('switch', { name: 'Basic Raft' })).toBeChecked();
   await expect(figure.getByText('no: A’s log is behind')).toHaveCount(4);
   expect(await overflowPx(page)).toBe(0);
-  expect(trouble).toEqual([]);
 });
 
 test('a message is inspected and dropped with the keyboard', async ({ page }) => {

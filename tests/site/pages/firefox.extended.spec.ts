@@ -6,24 +6,9 @@ import { linkOf } from '../../../scripts/sim/story.ts';
 import { type LiveMoment, openLiveLink, SWARM_ID } from '../../../src/labs/live/run/live-link.ts';
 import { LiveRun } from '../../../src/labs/live/run/live-run.ts';
 import { replaySetup } from '../../../src/labs/live/run/replays.ts';
-import { challengeLinks, hashOfWin } from '../../support/browser/challenge-links.ts';
 import { faultsOfCues, SAMPLE_WITH_CUES } from '../../support/browser/cues.ts';
-import {
-  EDITABLE_PAGE,
-  errorOfEdit,
-  STORAGE_EDIT,
-  STORAGE_REFUSED,
-} from '../../support/browser/edit-report.ts';
-import { figureHashes } from '../../support/browser/figure-hashes.ts';
 import { firefoxPath, launchFirefox, noFirefox } from '../../support/browser/firefox.ts';
-import {
-  hashOfFigure,
-  statusOfPostgres,
-  unrecordedSqliteLinks,
-} from '../../support/browser/other-databases.ts';
-import { builtPages } from '../../support/browser/pages.ts';
-import { resultsOfSamples } from '../../support/browser/samples.ts';
-import { hashedFigures, nodeHash } from '../../support/browser/scenario-hashes.ts';
+import { testTheSite } from '../../support/browser/other-browsers.ts';
 
 test.describe.configure({ mode: 'serial' });
 test.skip(!firefoxPath, noFirefox);
@@ -49,21 +34,7 @@ test('Firefox: the home page loads without an error', async ({ baseURL }) => {
   expect(errors).toEqual([]);
 });
 
-test('Firefox: the link of every challenge replays its loss', { tag: '@long' }, async ({
-  baseURL,
-}) => {
-  for (const { path, hash } of challengeLinks()) {
-    await page.goto(`${baseURL}${path}`);
-    expect(await page.evaluate(hashOfWin), path).toBe(hash);
-  }
-});
-
-test('Firefox: an edit runs, and cannot open the site’s databases', { tag: '@long' }, async ({
-  baseURL,
-}) => {
-  await page.goto(`${baseURL}${EDITABLE_PAGE}`);
-  expect(await page.evaluate(errorOfEdit, STORAGE_EDIT)).toMatch(STORAGE_REFUSED);
-});
+testTheSite('Firefox', () => page);
 
 for (const path of SAMPLE_WITH_CUES)
   test(`Firefox: ${path}: every cue shows its result`, { tag: '@long' }, async ({ baseURL }) => {
@@ -73,38 +44,6 @@ for (const path of SAMPLE_WITH_CUES)
       expect(await page.evaluate(faultsOfCues), `${width} px`).toEqual([]);
     }
   });
-
-test.describe('every page', { tag: '@long' }, () => {
-  for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {
-    test(`Firefox: ${name}: every figure runs and has the same trace hash as in Node`, async ({
-      baseURL,
-    }) => {
-      await page.goto(`${baseURL}${path}`, { waitUntil: 'load' });
-      const hashes = await page.evaluate(figureHashes);
-      expect(hashes).not.toEqual([]);
-      for (const [id, hash] of hashes) {
-        expect(hash, `${id}: a trace hash`).toMatch(/^[0-9a-f]+$/);
-        if (!hashedFigures.has(id)) continue;
-        expect(hash, id).toBe(nodeHash(id));
-      }
-    });
-  }
-});
-
-test('Firefox: SQLite gives the same events as in Node', { tag: '@long' }, async ({ baseURL }) => {
-  for (const { id, path, hash } of await unrecordedSqliteLinks()) {
-    await page.goto('about:blank'); // a link that differs only in its fragment would not load the page
-    await page.goto(`${baseURL}${path}`);
-    await expect
-      .poll(() => page.evaluate(hashOfFigure, id), { message: id, timeout: 100_000 })
-      .toBe(hash);
-  }
-});
-
-test('Firefox: PostgreSQL starts and runs a statement', { tag: '@long' }, async ({ baseURL }) => {
-  await page.goto(`${baseURL}sql/vacuum/`);
-  expect(await page.evaluate(statusOfPostgres)).toContain('UPDATE 1');
-});
 
 test('Firefox: a swarm run of the database ends at the same event as in Node', async ({
   baseURL,
@@ -136,13 +75,6 @@ test('Firefox: the console keeps a database in OPFS over a reload', async ({ bas
     return ferrisdb.get('crab');
   });
   expect(value).toBe('orange');
-});
-
-test('Firefox: the Run buttons of the Console page show their results', async ({ baseURL }) => {
-  await page.goto(`${baseURL}reference/console/`, { waitUntil: 'load' });
-  const shown = await page.evaluate(resultsOfSamples);
-  expect(shown.filter((line) => line.startsWith('error'))).toEqual([]);
-  expect(shown).toEqual(expect.arrayContaining(["result 'deep orange'", "result '400'"]));
 });
 
 interface ConsoleCalls {

@@ -12,12 +12,13 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { base, outDir } from '../../../scripts/build/address.mjs';
 import { SiteServer } from '../../../scripts/site-server.ts';
 import { writeServiceWorker } from '../../../src/build/offline/integration.mjs';
 import { moment, startFigure } from '../../support/browser/figure.ts';
 import { builtPages, watchForTrouble } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -263,16 +264,14 @@ for (const [what, refuse] of Object.entries({
     }),
 }))
   test(`a browser that ${what} shows the same pages and reports that it saves none`, async ({
-    page,
+    watched: page,
   }) => {
-    const trouble = watchForTrouble(page);
     await page.addInitScript(refuse);
     await page.goto(site.home + SHELF);
     await expect(shelf(page)).toContainText(
       'This browser can’t save the site for offline reading.',
     );
     expect(await useConsole(page, 'crab')).toMatchObject({ put: 'durable' });
-    expect(trouble).toEqual([]);
   });
 
 test('saved pages are kept when there is no room for the whole book', async ({ page, context }) => {

@@ -1,12 +1,12 @@
 // Follows a chapter's listing to the source pages, and a name from there to its declaration.
 
-import { expect, test } from '@playwright/test';
-import { overflowPx, violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { expect } from '@playwright/test';
+import { overflowPx, violations } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 
 test('a listing leads to its file, which links to other files and back to the chapter', {
   tag: '@phone',
-}, async ({ page }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page }) => {
   await page.goto('distribution/election/');
   const listing = page.locator('[data-listing-symbol="decideVote"]');
   await expect(listing).toContainText("return 'voted already'");
@@ -24,7 +24,6 @@ test('a listing leads to its file, which links to other files and back to the ch
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('raft/leader.ts');
   await expect(page.locator('.line', { hasText: 'function becomeLeader' })).toBeInViewport();
   await expect(page.locator('a[rel="next"]')).toHaveText('raft/replicate.ts');
-  expect(trouble).toEqual([]);
 });
 
 test('a step of a path leads to its function', { tag: '@phone' }, async ({ page }) => {

@@ -1,9 +1,10 @@
 // A page that the browser has translated shows the same states as the original, and stays usable.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { FLUSH, memtable } from '../../../src/chapters/tree/memtable/scenario.ts';
 import type { AnyPlayer } from '../../../src/kit/play/player.svelte.ts';
-import { builtPages, start, useTheme, watchForTrouble } from '../../support/browser/pages.ts';
+import { builtPages, start, useTheme } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 import { split, translate } from '../../support/browser/translator.ts';
 import { captionFor } from '../../support/captions.ts';
 
@@ -46,8 +47,7 @@ async function statesOf(page: Page): Promise<unknown[]> {
 for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures))
   test(`${name}: its figures show the same states when translated`, {
     tag: SAMPLE.includes(path) ? [] : ['@long'],
-  }, async ({ page }) => {
-    const trouble = watchForTrouble(page);
+  }, async ({ watched: page }) => {
     await useTheme(page, 'light');
     await page.addInitScript(() => sessionStorage.clear());
     await page.goto(path);
@@ -55,7 +55,6 @@ for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)
     await page.goto(path);
     await translate(page);
     expect(await statesOf(page)).toEqual(original);
-    expect(trouble).toEqual([]);
   });
 
 test('captions, buttons and predictions are translated, and keys and code are not', async ({

@@ -1,23 +1,9 @@
 // The site in Safari's engine. Skipped, with a notice, on machines that have no WebKitGTK.
 
 import { expect, test } from '@playwright/test';
-import { challengeLinks, hashOfWin } from '../../support/browser/challenge-links.ts';
 import { faultsOfCues, SAMPLE_WITH_CUES } from '../../support/browser/cues.ts';
-import {
-  EDITABLE_PAGE,
-  errorOfEdit,
-  STORAGE_EDIT,
-  STORAGE_REFUSED,
-} from '../../support/browser/edit-report.ts';
 import { figureHashes } from '../../support/browser/figure-hashes.ts';
-import {
-  hashOfFigure,
-  statusOfPostgres,
-  unrecordedSqliteLinks,
-} from '../../support/browser/other-databases.ts';
-import { builtPages } from '../../support/browser/pages.ts';
-import { resultsOfSamples } from '../../support/browser/samples.ts';
-import { hashedFigures, nodeHash } from '../../support/browser/scenario-hashes.ts';
+import { testTheSite } from '../../support/browser/other-browsers.ts';
 import { hasWebKit, noWebKit, WebKit } from '../../support/browser/webkit.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -30,21 +16,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => browser?.close());
 
-test('WebKit: the link of every challenge replays its loss', { tag: '@long' }, async ({
-  baseURL,
-}) => {
-  for (const { path, hash } of challengeLinks()) {
-    await browser.goto(`${baseURL}${path}`);
-    expect(await browser.evaluate(hashOfWin), path).toBe(hash);
-  }
-});
-
-test('WebKit: an edit runs, and cannot open the site’s databases', { tag: '@long' }, async ({
-  baseURL,
-}) => {
-  await browser.goto(`${baseURL}${EDITABLE_PAGE}`);
-  expect(await browser.evaluate(errorOfEdit, STORAGE_EDIT)).toMatch(STORAGE_REFUSED);
-});
+testTheSite('WebKit', () => browser);
 
 test('WebKit: after Back, a what-if figure shows the position of its slider', async ({
   baseURL,
@@ -95,38 +67,6 @@ for (const path of SAMPLE_WITH_CUES)
     }
   });
 
-test.describe('every page', { tag: '@long' }, () => {
-  for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {
-    test(`WebKit: ${name}: every figure runs and has the same trace hash as in Node`, async ({
-      baseURL,
-    }) => {
-      await browser.goto(`${baseURL}${path}`);
-      const hashes = await browser.evaluate(figureHashes);
-      expect(hashes).not.toEqual([]);
-      for (const [id, hash] of hashes) {
-        expect(hash, `${id}: a trace hash`).toMatch(/^[0-9a-f]+$/);
-        if (!hashedFigures.has(id)) continue;
-        expect(hash, id).toBe(nodeHash(id));
-      }
-    });
-  }
-});
-
-test('WebKit: SQLite gives the same events as in Node', { tag: '@long' }, async ({ baseURL }) => {
-  for (const { id, path, hash } of await unrecordedSqliteLinks()) {
-    await browser.goto('about:blank'); // a link that differs only in its fragment would not load the page
-    await browser.goto(`${baseURL}${path}`);
-    await expect
-      .poll(() => browser.evaluate(hashOfFigure, id), { message: id, timeout: 100_000 })
-      .toBe(hash);
-  }
-});
-
-test('WebKit: PostgreSQL starts and runs a statement', { tag: '@long' }, async ({ baseURL }) => {
-  await browser.goto(`${baseURL}sql/vacuum/`);
-  expect(await browser.evaluate(statusOfPostgres)).toContain('UPDATE 1');
-});
-
 test('WebKit: the first press of Share copies the link', async ({ baseURL }) => {
   await browser.goto(`${baseURL}tree/skip-list/`);
   await browser.evaluate(figureHashes); // all of them have started
@@ -156,13 +96,6 @@ test('WebKit: dragging does not select labels, and meaningful lines are drawn', 
       ),
     );
   await expect.poll(styles).toContain('dashed');
-});
-
-test('WebKit: the Run buttons of the Console page show their results', async ({ baseURL }) => {
-  await browser.goto(`${baseURL}reference/console/`);
-  const shown = await browser.evaluate(resultsOfSamples);
-  expect(shown.filter((line) => line.startsWith('error'))).toEqual([]);
-  expect(shown).toEqual(expect.arrayContaining(["result 'deep orange'", "result '400'"]));
 });
 
 test('WebKit: pasted console lines print their results in order', async ({ baseURL }) => {

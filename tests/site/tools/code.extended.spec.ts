@@ -1,9 +1,10 @@
 // Tests the Code panel on the election chapter: stepping through the engine, and changing it.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { errorOfEdit, STORAGE_EDIT, STORAGE_REFUSED } from '../../support/browser/edit-report.ts';
 import { captionOf, moment, startFigure } from '../../support/browser/figure.ts';
-import { violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { violations } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 import { mentioning } from '../../support/captions.ts';
 
 const PAGE = 'distribution/election/';
@@ -63,8 +64,7 @@ test('on a phone, the caption, the deciding line and Step are in view, and no bu
 
 test('a reader watches the vote check run, deletes it, and sees two leaders in one term', {
   tag: '@long',
-}, async ({ page }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page }) => {
   const figure = await openCode(page);
   await stepToTheVote(figure);
   await expect(figure.locator('[data-ran]', { hasText: 'voted already' })).toHaveCount(1);
@@ -90,7 +90,6 @@ test('a reader watches the vote check run, deletes it, and sees two leaders in o
   await button(figure, 'Restore the original').click();
   await expect(figure).not.toHaveAttribute('data-edited');
   expect(await moment(figure)).toEqual(before);
-  expect(trouble).toEqual([]);
 });
 
 test('the listing opens the editor, which reports each fault with its line', {

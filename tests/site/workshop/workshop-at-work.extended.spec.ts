@@ -1,8 +1,8 @@
 // Runs the reader's store in a worker of the built site, compares it with the engine, and inspects
 // its files.
 
-import { expect, test } from '@playwright/test';
-import { watchForTrouble } from '../../support/browser/pages.ts';
+import { expect } from '@playwright/test';
+import { test } from '../../support/browser/test.ts';
 
 test('the store can also be measured on the workbench page', async ({ page }) => {
   await page.goto('lab/workbench/');
@@ -14,8 +14,9 @@ test('the store can also be measured on the workbench page', async ({ page }) =>
   await expect(race).toContainText('Stopped.');
 });
 
-test('the store is compared with the engine, and a layout parses its files', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('the store is compared with the engine, and a layout parses its files', async ({
+  watched: page,
+}) => {
   await page.goto('workshop/at-work/');
   const race = page.locator('[data-race]');
   await race.hover();
@@ -32,5 +33,4 @@ test('the store is compared with the engine, and a layout parses its files', asy
   await expect(own).toContainText('1 crabs');
   await own.getByRole('textbox', { name: 'File layout' }).fill('.table frames*');
   await expect(own).toContainText('Line 1: The structure frames is not defined.');
-  expect(trouble).toEqual([]);
 });

@@ -1,9 +1,9 @@
 // Tests the "Try your store" panel: calls, console output, errors, files and a power cut.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { writeCode } from '../../support/browser/editor.ts';
 import { startExercise } from '../../support/browser/figure.ts';
-import { watchForTrouble } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 
 const CODE = `class Store {
   log = this.files.exists('log') ? this.files.open('log') : this.files.create('log');
@@ -13,8 +13,7 @@ const CODE = `class Store {
 }
 export const open = (files) => new Store(files);`;
 
-test('the reader calls their store and cuts the power', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('the reader calls their store and cuts the power', async ({ watched: page }) => {
   await page.goto('workshop/append-and-find/');
   const step = await startExercise(page, 'workshop/step-1');
   await writeCode(step, CODE);
@@ -38,5 +37,4 @@ test('the reader calls their store and cuts the power', async ({ page }) => {
   await expect(input).toHaveValue('store.get(key)');
   await panel.getByRole('button', { name: 'Cut the power' }).click();
   await expect(transcript).toContainText('The file log lost 10 unsynced bytes.');
-  expect(trouble).toEqual([]);
 });

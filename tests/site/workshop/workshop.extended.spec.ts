@@ -2,10 +2,11 @@
 // exporting and importing the project.
 
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { editorOf, writeCode } from '../../support/browser/editor.ts';
 import { moment, press, startExercise } from '../../support/browser/figure.ts';
-import { violations, watchForTrouble } from '../../support/browser/pages.ts';
+import { violations } from '../../support/browser/pages.ts';
+import { test } from '../../support/browser/test.ts';
 
 const SOLUTION = readFileSync('src/workshop/solutions/01-append-and-find.ts', 'utf8');
 const MINE = '// My first store.';
@@ -20,8 +21,7 @@ async function open(page: Page) {
 
 test('a failing run is stepped through, and the step is solved by typing', {
   tag: '@phone',
-}, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch }) => {
   const step = await open(page);
   const tap = (name: string) => press(step.getByRole('button', { name }).first(), hasTouch);
   for (const block of ['end', 'start'] as const) {
@@ -48,7 +48,6 @@ test('a failing run is stepped through, and the step is solved by typing', {
   await expect(step.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
   const width = await page.evaluate(() => document.documentElement.scrollWidth);
   expect(width).toBeLessThanOrEqual(page.viewportSize()?.width ?? 0);
-  expect(trouble).toEqual([]);
 });
 
 test('a run is stopped by the button that started it, or by Escape', {

@@ -1,7 +1,7 @@
 // Tests the distributed commit page: killing servers during a transfer, and blocking both two-phase
 // commit and the replicated log.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { crashTransfer } from '../../../../src/chapters/distribution/commit/crash-scenario.ts';
 import type { AnyPlayer } from '../../../../src/kit/play/player.svelte.ts';
 import {
@@ -13,17 +13,16 @@ import {
   toTheEnd,
   verdictOf,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'distribution/commit/';
 
 test('the transfer survives the leader, and waits for a majority', { tag: '@phone' }, async ({
-  page,
+  watched: page,
   hasTouch,
   browser,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'crash-transfer');
   const act = async (name: RegExp) => {
@@ -47,7 +46,6 @@ test('the transfer survives the leader, and waits for a majority', { tag: '@phon
     }),
   );
   await (await sharesItsMoment(figure, browser)).page().context().close();
-  expect(trouble).toEqual([]);
 });
 
 test('the total names its terms, and a replica that lacks them is marked', async ({ page }) => {
@@ -77,8 +75,7 @@ test('the prediction is answered by the engine', async ({ page, hasTouch }) => {
   await expect(figure.locator('[data-account] b')).toHaveText(['$70', '$70', '$130', '$130']);
 });
 
-test('one crash stops two-phase commit', { tag: '@phone' }, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+test('one crash stops two-phase commit', { tag: '@phone' }, async ({ watched: page, hasTouch }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'two-phase');
   for (const words of ['to prepare', 'votes yes']) {
@@ -91,7 +88,6 @@ test('one crash stops two-phase commit', { tag: '@phone' }, async ({ page, hasTo
   const verdict = verdictOf(page, 'commit/block-two-phase');
   await expect(verdict).toContainText('Both accounts stay locked');
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
-  expect(trouble).toEqual([]);
 });
 
 test('a dropped vote aborts the transfer, and opens both locks', { tag: '@phone' }, async ({

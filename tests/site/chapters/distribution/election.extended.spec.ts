@@ -1,7 +1,7 @@
 // Tests the elections page: crashing a server by mouse, touch and keyboard, branching a run, and
 // solving the exercise.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { election } from '../../../../src/chapters/distribution/election/scenario.ts';
 import { run, scriptOf } from '../../../../src/kit/play/history.ts';
 import { expectCaptionAfter } from '../../../support/browser/captions.ts';
@@ -16,7 +16,8 @@ import {
   startPrediction,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { overflowPx, watchForTrouble } from '../../../support/browser/pages.ts';
+import { overflowPx } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 
 const PAGE = 'distribution/election/';
 
@@ -90,10 +91,9 @@ test('in Space-time, the outline of a term’s label hides the messages behind i
 });
 
 test('the leader is crashed mid-run, and another server takes over', { tag: '@phone' }, async ({
-  page,
+  watched: page,
   hasTouch,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'election');
   await figure.getByRole('tab', { name: 'Ring' }).click();
@@ -110,7 +110,6 @@ test('the leader is crashed mid-run, and another server takes over', { tag: '@ph
   await toTheEnd(figure);
   await expect(figure.locator('.server[data-machine="down"]')).toHaveCount(1);
   expect(await overflowPx(page)).toBe(0);
-  expect(trouble).toEqual([]);
 });
 
 test('a message in flight is large enough to tap and does not cover the servers', {
@@ -165,9 +164,8 @@ test('a cue shows two leaders in the ring, and clears the selection', async ({ p
 });
 
 test('by keys alone a server is picked, crashed and restarted, and a vote is split', async ({
-  page,
+  watched: page,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'election');
   await figure.getByRole('tab', { name: 'Ring' }).click();
@@ -185,7 +183,6 @@ test('by keys alone a server is picked, crashed and restarted, and a vote is spl
   await toTheEnd(figure);
   expect((await moment(figure)).length).toBeGreaterThan(length);
   await expect(figure.locator('.tape')).toContainText('split vote');
-  expect(trouble).toEqual([]);
 });
 
 test('equal timeouts: the prediction is answered by the run', { tag: '@phone' }, async ({

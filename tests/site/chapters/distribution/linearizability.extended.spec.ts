@@ -1,7 +1,7 @@
 // Tests the linearizability page: editing and checking histories by mouse, touch and keyboard,
 // comparing two clusters, and the exercise.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import {
   predict,
   press,
@@ -11,7 +11,7 @@ import {
   toTheEnd,
   verdictOf,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 
 const PAGE = 'distribution/linearizability/';
 
@@ -31,10 +31,9 @@ test('overlapping reads fit a single copy', { tag: '@phone' }, async ({ page, ha
 });
 
 test('the instant follows the pointer and the keys', { tag: '@phone' }, async ({
-  page,
+  watched: page,
   hasTouch,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const root = await startFigure(page, 'linearizability');
   const instant = root.getByRole('slider', { name: 'x becomes 2' });
@@ -60,13 +59,11 @@ test('the instant follows the pointer and the keys', { tag: '@phone' }, async ({
   for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowLeft');
   await expect(instant).toHaveAttribute('aria-valuenow', '9.5');
   await expect(wrongReads(root)).toHaveCount(2);
-  expect(trouble).toEqual([]);
 });
 
 test('an edit reverses the verdict, and a link reproduces it', {
   tag: '@phone',
-}, async ({ page, hasTouch, browser }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch, browser }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'linearizability');
   await root.getByRole('tab', { name: 'Edit' }).click();
@@ -82,11 +79,9 @@ test('an edit reverses the verdict, and a link reproduces it', {
   const there = await sharesItsMoment(root, browser);
   await expect(stamp(there)).toHaveText('linearizable');
   await there.page().context().close();
-  expect(trouble).toEqual([]);
 });
 
-test('histories and results can be changed by keyboard', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('histories and results can be changed by keyboard', async ({ watched: page }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'linearizability');
   await page.getByRole('button', { name: 'All at once' }).press('Enter');
@@ -101,7 +96,6 @@ test('histories and results can be changed by keyboard', async ({ page }) => {
   await expect(stamp(root)).toHaveText('not linearizable');
   await root.getByRole('button', { name: 'end earlier' }).press('Enter');
   await expect(root.locator('.bar.selected')).toContainText('from 8 to 10 ms');
-  expect(trouble).toEqual([]);
 });
 
 test('the prediction is answered by the checker', async ({ page }) => {
@@ -114,8 +108,7 @@ test('the prediction is answered by the checker', async ({ page }) => {
 
 test('a lease serves a stale read where ReadIndex waits; with accurate clocks neither does', {
   tag: '@phone',
-}, async ({ page }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'leases');
   const left = root.getByRole('region', { name: 'Leases' });
@@ -129,14 +122,12 @@ test('a lease serves a stale read where ReadIndex waits; with accurate clocks ne
   await toTheEnd(root);
   await expect(stamp(left)).toHaveText('linearizable');
   await expect(stamp(right)).toHaveText('linearizable');
-  expect(trouble).toEqual([]);
 });
 
 test('a lease is broken by a slow clock, and the checker says so', { tag: '@phone' }, async ({
-  page,
+  watched: page,
   hasTouch,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const root = await startFigure(page, 'break-a-lease');
   const verdict = verdictOf(page, 'linearizability/break-a-lease');
@@ -149,5 +140,4 @@ test('a lease is broken by a slow clock, and the checker says so', { tag: '@phon
   }
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(stamp(root)).toHaveText('not linearizable');
-  expect(trouble).toEqual([]);
 });

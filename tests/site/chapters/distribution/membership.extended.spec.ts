@@ -1,6 +1,6 @@
 // Tests the membership page: changing members, and the exercise.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import {
   press,
   sharesItsMoment,
@@ -8,7 +8,7 @@ import {
   toTheEnd,
   verdictOf,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 
 const PAGE = 'distribution/membership/';
 
@@ -26,8 +26,7 @@ test('a majority of the new voters alone can’t commit the change', { tag: '@ph
 
 test('a joint configuration completes, the leader is removed, and a link reproduces the run', {
   tag: '@phone',
-}, async ({ page, hasTouch, browser }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch, browser }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'membership');
   const tallies = root.locator('.tally');
@@ -40,7 +39,6 @@ test('a joint configuration completes, the leader is removed, and a link reprodu
   await toTheEnd(root);
   await expect(root.locator('.server[data-node="3"]')).toContainText('no vote');
   await (await sharesItsMoment(root, browser)).page().context().close();
-  expect(trouble).toEqual([]);
 });
 
 test('two leaders can be elected by hand', { tag: '@phone' }, async ({ page, hasTouch }) => {

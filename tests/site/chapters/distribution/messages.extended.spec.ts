@@ -1,7 +1,7 @@
 // Tests the messages page: pausing servers and dropping heartbeats by mouse, touch and keyboard,
 // the sweep, and both exercises.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { messages } from '../../../../src/chapters/distribution/messages/scenario.ts';
 import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
@@ -16,7 +16,7 @@ import {
   toTheEnd,
   verdictOf,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { promptOf } from '../../../support/captions.ts';
 
 const PAGE = 'distribution/messages/';
@@ -51,8 +51,7 @@ test('a pause and a crash look the same to the other servers', { tag: '@phone' }
 
 test('a paused server is suspected, and a link reproduces the run', {
   tag: '@phone',
-}, async ({ page, hasTouch, browser }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch, browser }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'false-suspicion');
   await toTheEnd(root);
@@ -61,7 +60,6 @@ test('a paused server is suspected, and a link reproduces the run', {
   await toTheEnd(root);
   await expect(root.locator('.lane-bar')).toHaveText(['suspects C', 'suspects C']);
   await (await sharesItsMoment(root, browser)).page().context().close();
-  expect(trouble).toEqual([]);
 });
 
 test('the initial caption describes the scene, and a step replaces it', async ({ page }) => {

@@ -1,7 +1,7 @@
 // Tests the ranges page: a client with a stale range map is redirected, and reads a stale value if
 // servers don't check range ownership.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import {
   predict,
   press,
@@ -10,7 +10,7 @@ import {
   toTheEnd,
   verdictOf,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 
 const PAGE = 'distribution/ranges/';
 
@@ -43,8 +43,10 @@ test('a server receives the range of the key that was read', { tag: '@phone' }, 
   await expect(figure.locator('[data-part^="map-"] b')).toHaveText(['S1', 'S2', 'S2']);
 });
 
-test('a key is read in the middle of a move', { tag: '@phone' }, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+test('a key is read in the middle of a move', { tag: '@phone' }, async ({
+  watched: page,
+  hasTouch,
+}) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'ranges');
   await press(figure.locator('[data-part~="slot-13-1"]'), hasTouch);
@@ -56,7 +58,6 @@ test('a key is read in the middle of a move', { tag: '@phone' }, async ({ page, 
   await toTheEnd(figure);
   await expect(responses(figure)).toHaveText(['2 moved', '1 moved', '4 fly = 7']);
   await expect(rowOf(figure, 'cache-1')).toContainText('S3');
-  expect(trouble).toEqual([]);
 });
 
 test('a stale value is read, and checked against the log', { tag: '@phone' }, async ({

@@ -1,6 +1,6 @@
 // Tests the page on the real log: a held vote, the comparison of two clusters, and the exercise.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import {
   predict,
   press,
@@ -10,7 +10,7 @@ import {
   toTheEnd,
   verdictOf,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 
 const PAGE = 'distribution/real-log/';
 
@@ -35,8 +35,7 @@ test('a vote survives a crash only after the sync', { tag: '@phone' }, async ({
 
 test('a link reproduces the run', {
   tag: '@phone',
-}, async ({ page, hasTouch, browser }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch, browser }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'real-log');
   await press(root.getByRole('button', { name: 'Crash B', exact: true }), hasTouch);
@@ -44,7 +43,6 @@ test('a link reproduces the run', {
   await press(root.getByRole('button', { name: 'Restart B' }), hasTouch);
   await toTheEnd(root);
   await (await sharesItsMoment(root, browser)).page().context().close();
-  expect(trouble).toEqual([]);
 });
 
 test('two clusters, the same actions: only lying disks elect two leaders in a term', async ({

@@ -1,7 +1,7 @@
 // Tests the replication page: replicating a write, repairing logs, figure 8, losing an
 // entry with the buttons, and the solution of the second exercise.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import {
   moment,
   predict,
@@ -11,7 +11,7 @@ import {
   startPrediction,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 
 const PAGE = 'distribution/replication/';
 
@@ -50,10 +50,9 @@ test('a server’s menu crashes a fast follower', { tag: '@phone' }, async ({ pa
 });
 
 test('a write in the middle of the run starts a new branch', { tag: '@phone' }, async ({
-  page,
+  watched: page,
   hasTouch,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'replication');
   const { length, hash } = await moment(figure);
@@ -63,11 +62,9 @@ test('a write in the middle of the run starts a new branch', { tag: '@phone' }, 
   await press(figure.getByRole('tab', { name: 'Logs' }), hasTouch);
   // Five servers have the first write.
   await expect(figure.locator('.log [title="x = 1"]').nth(5)).toBeVisible();
-  expect(trouble).toEqual([]);
 });
 
-test('diverged logs are reconciled, by keyboard', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('diverged logs are reconciled, by keyboard', async ({ watched: page }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'log-repair');
   for (const name of ['Partition and write to A', 'Elect C and write to it', 'Heal the network']) {
@@ -78,7 +75,6 @@ test('diverged logs are reconciled, by keyboard', async ({ page }) => {
   const logs = await Promise.all(rows.map((row) => row.locator('.cell').allTextContents()));
   expect(logs[0]?.length).toBeGreaterThan(2);
   expect(new Set(logs.map(String)).size).toBe(1);
-  expect(trouble).toEqual([]);
 });
 
 test('figure 8: the prediction shows that an entry on a majority may be lost', {
@@ -107,8 +103,7 @@ test('an entry is lost by a cut, a write and a heal', { tag: '@phone' }, async (
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
 });
 
-test('the solution keeps what was acknowledged', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('the solution keeps what was acknowledged', async ({ watched: page }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'keep-one');
   const exercise = page.locator('[data-exercise="replication/keep-one"]');
@@ -117,5 +112,4 @@ test('the solution keeps what was acknowledged', async ({ page }) => {
   await exercise.getByRole('button', { name: 'Play it in the figure' }).click();
   await toTheEnd(figure);
   await expect(verdictOf(figure, 'replication/keep-one')).toHaveAttribute('data-verdict', 'right');
-  expect(trouble).toEqual([]);
 });

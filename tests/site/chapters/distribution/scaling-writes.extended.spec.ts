@@ -1,13 +1,12 @@
 // The chapter on scaling writes.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { sharesItsMoment, startFigure, toTheEnd } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 
 test('adding servers raises the throughput only after the leader has lost its jobs', {
   tag: '@long',
-}, async ({ page, browser }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, browser }) => {
   await page.goto('distribution/scaling-writes/');
   const figure = await startFigure(page, 'scaling-writes');
   async function gainAfter(name: string): Promise<number> {
@@ -23,7 +22,6 @@ test('adding servers raises the throughput only after the leader has lost its jo
   await gainAfter('Let followers feed storage');
   await gainAfter('Add commit proxies');
   expect(await gainAfter('Add log servers')).toBeGreaterThan(4);
-  expect(trouble).toEqual([]);
 });
 
 test('the columns follow the settings without playback', async ({ page }) => {

@@ -1,6 +1,6 @@
 // Tests the snapshots page: catching up a server, resending a lost chunk, and solving the exercise.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import {
   predict,
   press,
@@ -10,7 +10,7 @@ import {
   toTheEnd,
   verdictOf,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 
 const PAGE = 'distribution/snapshots/';
 
@@ -36,15 +36,13 @@ test('the snapshot fills C’s gap, and a new outage opens another', { tag: '@ph
 
 test('C catches up from a snapshot, and a link reproduces the run', {
   tag: '@phone',
-}, async ({ page, browser }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, browser }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'snapshots');
   await expect(root.locator('.snapshot').first()).toBeAttached();
   await toTheEnd(root);
   await expect(root.locator('.lag')).toContainText('up to date');
   await (await sharesItsMoment(root, browser)).page().context().close();
-  expect(trouble).toEqual([]);
 });
 
 test('the prediction is answered by the run itself', { tag: '@phone' }, async ({

@@ -1,7 +1,7 @@
 // Tests the page on the log's bytes: each way to change a byte, the immediate recovery verdict,
 // share links and the exercises.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { logBytes } from '../../../../src/chapters/durability/log-bytes/scenario.ts';
 import {
   captionOf,
@@ -12,7 +12,7 @@ import {
   stateOf,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor, mentioning } from '../../../support/captions.ts';
 
 const PAGE = 'durability/log-bytes/';
@@ -69,8 +69,7 @@ test('a flipped bit fails the checksum of the selected record', { tag: '@phone' 
 
 test('flipping a bit with the pointer changes the verdict at once, and every byte can be restored', {
   tag: '@phone',
-}, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch }) => {
   await page.goto(PAGE);
   const log = await startFigure(page, 'log-bytes-exercise');
 
@@ -99,7 +98,6 @@ test('flipping a bit with the pointer changes the verdict at once, and every byt
   await press(log.getByRole('tab', { name: 'Modes' }), hasTouch);
   await expect(log.locator('[data-part="absolute"]')).toContainText('refuses to open');
   await expect(log.locator('[data-part="point-in-time"]')).toContainText('1 of 5 writes');
-  expect(trouble).toEqual([]);
 });
 
 test('two digits typed in the grid write a byte; the keyboard alone is enough', async ({

@@ -1,7 +1,7 @@
 // Tests two chapters: the prediction, power cuts, losing synced and acknowledged writes, losing
 // nothing on an honest disk, and the console example.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { disk as diskScenario } from '../../../../src/systems/disk/scenario.ts';
 import {
   moment,
@@ -11,7 +11,7 @@ import {
   stateOf,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor } from '../../../support/captions.ts';
 
 const FILES = 'durability/files-sync-crash/';
@@ -60,8 +60,9 @@ async function pressAll(page: Page, of: Locator, names: readonly string[]): Prom
   }
 }
 
-test('durability/files-sync-crash: the figure answers the prediction', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('durability/files-sync-crash: the figure answers the prediction', async ({
+  watched: page,
+}) => {
   await open(page, FILES, 'disk');
   const prediction = page.locator('[data-prediction="files-sync-crash/after-the-cut"]');
   await prediction.scrollIntoViewIfNeeded();
@@ -76,7 +77,6 @@ test('durability/files-sync-crash: the figure answers the prediction', async ({ 
   await page.reload();
   await prediction.scrollIntoViewIfNeeded();
   await expect(prediction.getByRole('radio').last()).toBeChecked();
-  expect(trouble).toEqual([]);
 });
 
 test('durability/files-sync-crash: one press cuts the power and restarts', {

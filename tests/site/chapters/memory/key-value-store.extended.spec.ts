@@ -1,7 +1,7 @@
 // Tests the first page: typing into the table, resizing, losing data on reload, share links, the
 // prediction, the console and the four exercises.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { hashTable } from '../../../../src/chapters/memory/key-value-store/scenario.ts';
 import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
@@ -14,7 +14,7 @@ import {
   startPrediction,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor, mentioning, promptOf } from '../../../support/captions.ts';
 
 const PAGE = 'memory/key-value-store/';
@@ -68,8 +68,7 @@ test('a full figure refuses a new key, but replaces a value', { tag: '@phone' },
 
 test('typed keys can be put, found and deleted until the program restarts', {
   tag: '@phone',
-}, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'hash-table');
   await expect(figure.locator('.figure-caption')).toHaveText(promptOf(hashTable));
@@ -97,7 +96,6 @@ test('typed keys can be put, found and deleted until the program restarts', {
   );
   await call('Get');
   await expect(lastCall(figure)).toContainText(/get\("zoe"\)\s*undefined/);
-  expect(trouble).toEqual([]);
 });
 
 test('the table grows when it is full, and a restart during the resize also empties it', async ({

@@ -1,7 +1,7 @@
 // Tests the second page: scanning one range of both structures, share links, the
 // prediction and the exercise.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { order } from '../../../../src/chapters/memory/order/scenario.ts';
 import {
   predict,
@@ -13,7 +13,7 @@ import {
   startPrediction,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { promptOf } from '../../../support/captions.ts';
 
 const PAGE = 'memory/order/';
@@ -43,8 +43,7 @@ test('the hash table checks every entry even for a short range', { tag: '@phone'
 
 test('a cue replaces the range that the reader typed', {
   tag: '@phone',
-}, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'order');
   await figure.getByRole('tab', { name: 'Console' }).click();
@@ -56,7 +55,6 @@ test('a cue replaces the range that the reader typed', {
   await expect(taken(figure)).toHaveText([/eve/, /flo/]);
   await press(page.getByRole('button', { name: 'a range with one key' }), hasTouch);
   await expect(figure.getByLabel('from')).toHaveValue('e');
-  expect(trouble).toEqual([]);
 });
 
 test('by keyboard: Enter scans, and a link restores the state elsewhere', async ({

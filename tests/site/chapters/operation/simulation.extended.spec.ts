@@ -1,7 +1,7 @@
 // Tests the mutant engines that run in a worker and in the page. Both come from the site build,
 // which no Node test covers. Also tests that a real clock makes two runs diverge.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { twins } from '../../../../src/chapters/operation/simulation/scenario.ts';
 import { expectCaptionAfter } from '../../../support/browser/captions.ts';
 import {
@@ -10,12 +10,13 @@ import {
   startFigure,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 
 const PAGE = 'operation/simulation/';
 
-test('a seed is found, its run is shrunk, and the missing rule is named', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('a seed is found, its run is shrunk, and the missing rule is named', async ({
+  watched: page,
+}) => {
   await page.goto(PAGE);
   const exercise = await startExercise(page, 'simulation/find-rule');
   await exercise.getByRole('combobox').first().selectOption('Engine 2');
@@ -27,7 +28,6 @@ test('a seed is found, its run is shrunk, and the missing rule is named', async 
   await expect(exercise.locator('.verdict')).toContainText('Engine 2 has this rule');
   await exercise.getByRole('button', { name: 'what a majority has' }).click();
   await expect(exercise.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
-  expect(trouble).toEqual([]);
 });
 
 test('the real clock makes two runs of one seed diverge', async ({ page }) => {

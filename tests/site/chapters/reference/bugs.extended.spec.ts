@@ -1,6 +1,6 @@
 // The Bugs page: an incident opens at its outcome and replays with one button.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import {
   moment,
   press,
@@ -9,12 +9,11 @@ import {
   startFigure,
   tabTo,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 
 const PAGE = 'reference/bugs/';
 
-test('an incident replays step by step', { tag: '@phone' }, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+test('an incident replays step by step', { tag: '@phone' }, async ({ watched: page, hasTouch }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'wiped-coordinator');
   const broken = figure.getByRole('group', { name: 'Without the fix' });
@@ -28,7 +27,6 @@ test('an incident replays step by step', { tag: '@phone' }, async ({ page, hasTo
     await press(figure.getByRole('button', { name: `Next: ${action}` }), hasTouch);
   await expect(broken).toContainText('leader');
   await expect(fixed).toContainText('rejected');
-  expect(trouble).toEqual([]);
 });
 
 test('an incident replays from the keyboard and can be shared', async ({ page, browser }) => {

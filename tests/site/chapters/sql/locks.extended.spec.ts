@@ -1,6 +1,6 @@
 // Tests the chapter on locks: causing and resolving a deadlock, and the exercise.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { deadlock } from '../../../../src/chapters/sql/locks/scenario.ts';
 import {
   predict,
@@ -10,15 +10,14 @@ import {
   startPrediction,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'sql/locks/';
 
 test('two transfers deadlock, and aborting the victim lets the other continue', {
   tag: '@phone',
-}, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'deadlock');
   const caption = root.locator('.figure-caption');
@@ -56,7 +55,6 @@ test('two transfers deadlock, and aborting the victim lets the other continue', 
       at: 5,
     }),
   );
-  expect(trouble).toEqual([]);
 });
 
 test('the exercise needs both a lock order and an exclusive read', async ({ page }) => {

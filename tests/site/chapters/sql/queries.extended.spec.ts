@@ -1,6 +1,6 @@
 // Tests the query figures and the exercise on stopping early.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { SOLUTION } from '../../../../src/chapters/sql/queries/check.ts';
 import {
   startExercise,
@@ -8,12 +8,11 @@ import {
   toTheEnd,
   verdictOf,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 
 test('sql/queries: a limit stops the scan after a filter, but not after a sort', async ({
-  page,
+  watched: page,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto('sql/queries/');
   const root = await startFigure(page, 'query-limits');
   await root.getByRole('button', { name: 'Any 2 over 50', exact: true }).click();
@@ -33,7 +32,6 @@ test('sql/queries: a limit stops the scan after a filter, but not after a sort',
   await exercise.getByRole('textbox').fill(SOLUTION);
   await exercise.getByRole('button', { name: 'Run' }).click();
   await expect(verdictOf(page, 'queries/stop-early')).toContainText('The query stops after');
-  expect(trouble).toEqual([]);
 });
 
 test('sql/queries: the exercise leaves no room for a figure after a section without one', async ({

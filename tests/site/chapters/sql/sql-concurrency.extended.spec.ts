@@ -1,6 +1,6 @@
 // Tests the main interaction and the exercise of the pages on joins, conflicts and migrations.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { SOLUTION } from '../../../../src/chapters/sql/joins/budget.ts';
 import { indexBuild } from '../../../../src/chapters/sql/migrations/build-scenario.ts';
 import { ownOrders } from '../../../../src/chapters/transactions/serializable/sql/scenario.ts';
@@ -15,13 +15,12 @@ import {
   toTheEnd,
   verdictOf,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor } from '../../../support/captions.ts';
 
 test('sql/joins: the loop takes a round trip for each order, and the join takes one', async ({
-  page,
+  watched: page,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto('sql/joins/');
   const root = await startFigure(page, 'page-load');
   for (const [method, trips] of [
@@ -40,11 +39,11 @@ test('sql/joins: the loop takes a round trip for each order, and the join takes 
   await exercise.getByRole('textbox').fill(SOLUTION);
   await exercise.getByRole('button', { name: 'Run' }).click();
   await expect(verdictOf(page, 'joins/round-trip-budget')).toContainText('within the budget');
-  expect(trouble).toEqual([]);
 });
 
-test('transactions/serializable: an index lets both transactions commit', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('transactions/serializable: an index lets both transactions commit', async ({
+  watched: page,
+}) => {
   await page.goto('transactions/serializable/');
   const root = await startFigure(page, 'own-orders');
   const ann = root.locator('[data-stage][data-part="Ann"]');
@@ -70,14 +69,12 @@ test('transactions/serializable: an index lets both transactions commit', async 
   await expect(verdictOf(page, 'conflicts/both-commit')).toContainText('order 9');
   await choose('Second column', 'day');
   await expect(verdictOf(page, 'conflicts/both-commit')).toContainText('Both commit');
-  expect(trouble).toEqual([]);
 });
 
 test('sql/migrations: a backfill survives an update and a power cut', { tag: '@phone' }, async ({
-  page,
+  watched: page,
   hasTouch,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto('sql/migrations/');
   const root = await startFigure(page, 'index-build');
   for (const [name, action] of [
@@ -110,5 +107,4 @@ test('sql/migrations: a backfill survives an update and a power cut', { tag: '@p
     await press(exercise.getByRole('button', { name }).first(), hasTouch);
   await toTheEnd(exercise.locator('[data-figure]'));
   await expect(verdictOf(page, 'migrations/rename-column')).toContainText('the old code');
-  expect(trouble).toEqual([]);
 });

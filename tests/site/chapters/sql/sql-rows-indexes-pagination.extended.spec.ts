@@ -1,7 +1,7 @@
 // Tests the main interaction and the exercise of the chapters on rows, indexes, pagination and
 // the planner.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { indexes } from '../../../../src/chapters/sql/indexes/scenario.ts';
 import { pagination } from '../../../../src/chapters/sql/pagination/scenario.ts';
 import { START } from '../../../../src/chapters/sql/rows/check.ts';
@@ -17,7 +17,7 @@ import {
   toTheEnd,
   verdictOf,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor } from '../../../support/captions.ts';
 
 /** Checks that the starting text is wrong, and that `answer` solves the exercise. */
@@ -99,8 +99,7 @@ test('sql/pagination: OFFSET discards three keys before the duplicate arrives', 
 
 test('sql/rows: a power cut loses a row together with its index entries', {
   tag: '@phone',
-}, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch }) => {
   await page.goto('sql/rows/');
   const root = await startFigure(page, 'rows');
   const keys = (concept: string) => root.locator(`[role="row"][data-concept="${concept}"]`);
@@ -120,13 +119,11 @@ test('sql/rows: a power cut loses a row together with its index entries', {
   );
   if (hasTouch) await root.getByRole('button', { name: 'Close' }).tap();
   await solve(page, 'rows/choose-a-key', START.replace('KEY (id)', 'KEY (customer_id, id)'));
-  expect(trouble).toEqual([]);
 });
 
 test('sql/indexes: an index is used only if its first column is in the filter', async ({
-  page,
+  watched: page,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto('sql/indexes/');
   const opening = await startFigure(page, 'scattered-rows');
   for (const [part, cost] of [
@@ -160,13 +157,11 @@ test('sql/indexes: an index is used only if its first column is in the filter', 
     'indexes/two-indexes',
     'CREATE INDEX a ON orders (customer_id, day); CREATE INDEX b ON orders (status, day)',
   );
-  expect(trouble).toEqual([]);
 });
 
 test('sql/pagination: OFFSET reads more keys for each page, and a cursor does not', async ({
-  page,
+  watched: page,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto('sql/pagination/');
   const root = await startFigure(page, 'pagination');
   const offset = root.locator('[data-method="offset"]');
@@ -189,11 +184,11 @@ test('sql/pagination: OFFSET reads more keys for each page, and a cursor does no
     `SELECT id, total FROM orders WHERE total <= :total AND (total < :total OR id < :id)
      ORDER BY total DESC, id DESC LIMIT 20`,
   );
-  expect(trouble).toEqual([]);
 });
 
-test('sql/planner: stale statistics make a query slow, until ANALYZE', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('sql/planner: stale statistics make a query slow, until ANALYZE', async ({
+  watched: page,
+}) => {
   await page.goto('sql/planner/');
   const root = await startFigure(page, 'stale-statistics');
   for (const [part, cost] of [
@@ -207,5 +202,4 @@ test('sql/planner: stale statistics make a query slow, until ANALYZE', async ({ 
   }
   const index = 'CREATE INDEX i ON products (brand_id, category_id)';
   await solve(page, 'planner/fix-estimate', `${index}; ANALYZE`);
-  expect(trouble).toEqual([]);
 });

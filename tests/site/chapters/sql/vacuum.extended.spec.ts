@@ -1,9 +1,10 @@
 // Tests the chapter on VACUUM: the recorded figure, the exercise, and PostgreSQL in the browser.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { heapPage } from '../../../../src/chapters/sql/vacuum/scenario.ts';
 import { press, startExercise, startFigure, toTheEnd } from '../../../support/browser/figure.ts';
 import { start, violations, watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'sql/vacuum/';
@@ -26,8 +27,10 @@ async function run(editor: Locator, sql: string): Promise<void> {
   await button(editor, 'Run').click();
 }
 
-test('an old transaction makes the table grow', { tag: '@phone' }, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+test('an old transaction makes the table grow', { tag: '@phone' }, async ({
+  watched: page,
+  hasTouch,
+}) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'heap-page');
   for (const name of ['Update 3 times', 'Open a transaction', 'Update 1,000 times', 'Run VACUUM']) {
@@ -39,7 +42,6 @@ test('an old transaction makes the table grow', { tag: '@phone' }, async ({ page
   }));
   await expect(figure.locator('.figure-caption')).toHaveText(captionFor(heapPage, { given }));
   await expect(figure).toContainText('126 pages');
-  expect(trouble).toEqual([]);
 });
 
 test('the exercise needs fewer indexes and room on each page', async ({ page }) => {

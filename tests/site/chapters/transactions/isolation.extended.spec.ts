@@ -1,7 +1,7 @@
 // Tests the isolation page: moving steps by dragging and by keyboard, choosing a level, the gallery
 // and its proofs, and the exercise.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { isolation } from '../../../../src/chapters/transactions/isolation/scenario.ts';
 import {
   predict,
@@ -12,7 +12,7 @@ import {
   startPrediction,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'transactions/isolation/';
@@ -23,8 +23,7 @@ const steps = (root: Locator, client: string) =>
 
 test('dragging a step breaks the invariant, and a stronger level preserves it', {
   tag: '@phone',
-}, async ({ page, browser }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, browser }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'isolation');
   await expect(rule(root)).toContainText('holds');
@@ -50,7 +49,6 @@ test('dragging a step breaks the invariant, and a stronger level preserves it', 
   await toTheEnd(root);
   await expect(rule(root)).toContainText('holds');
   await expect(steps(root, 'bob').last()).toContainText('aborted');
-  expect(trouble).toEqual([]);
 });
 
 test('overlapping the transactions sends both doctors home', async ({ page }) => {
@@ -82,8 +80,7 @@ test('by keyboard alone: a step is moved, and keeps the focus', async ({ page })
   await expect(rule(root)).toContainText('holds');
 });
 
-test('the gallery shows each story with its proof, if it has one', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('the gallery shows each story with its proof, if it has one', async ({ watched: page }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'anomalies');
   const edges = root.getByRole('list', { name: 'Dependency cycle' }).getByRole('listitem');
@@ -102,7 +99,6 @@ test('the gallery shows each story with its proof, if it has one', async ({ page
   await expect(edges).toHaveCount(3);
   await page.locator('.cue', { hasText: 'Phantom' }).first().click();
   await expect(root.getByLabel('Anomaly')).toHaveValue('Phantom');
-  expect(trouble).toEqual([]);
 });
 
 test('the prediction is answered by the engine, and shown', async ({ page, hasTouch }) => {
@@ -113,10 +109,8 @@ test('the prediction is answered by the engine, and shown', async ({ page, hasTo
   await expect(rule(page.locator('[data-figure="isolation"]'))).toContainText('broken');
 });
 
-test('one doctor is kept on call by a key that both write', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('one doctor is kept on call by a key that both write', async ({ watched: page }) => {
   await page.goto(PAGE);
   const exercise = await startExercise(page, 'isolation/keep-one');
   await solveByTheSolution(exercise, 'On call at the end: no one');
-  expect(trouble).toEqual([]);
 });

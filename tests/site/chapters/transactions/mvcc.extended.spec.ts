@@ -1,7 +1,7 @@
 // Tests the MVCC page: changing a reader's version, marking versions for a real compaction, and
 // closing a forgotten reader.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import {
   predict,
   press,
@@ -9,16 +9,15 @@ import {
   startPrediction,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
 import { consoleOf, sample } from '../../../support/browser/samples.ts';
+import { test } from '../../../support/browser/test.ts';
 
 const PAGE = 'transactions/mvcc/';
 
 test('a reader sees the same prices despite later writes', { tag: '@phone' }, async ({
-  page,
+  watched: page,
   hasTouch,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'as-of');
   await toTheEnd(figure);
@@ -31,7 +30,6 @@ test('a reader sees the same prices despite later writes', { tag: '@phone' }, as
   await expect(answer).toHaveText('crab $13, eel $21, tuna $40');
   await figure.getByRole('slider', { name: 'The reader started' }).fill('1');
   await expect(answer).toHaveText('crab $10');
-  expect(trouble).toEqual([]);
 });
 
 test('the exercise is judged by a compaction', { tag: '@phone' }, async ({ page, hasTouch }) => {

@@ -1,7 +1,7 @@
 // Tests the retries page: the think time slider, and code that counts clicks over a network that
 // loses responses.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { SOLUTION } from '../../../../src/chapters/transactions/retries/exercises/answers.ts';
 import { writeCode } from '../../../support/browser/editor.ts';
 import {
@@ -12,8 +12,8 @@ import {
   startPrediction,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
 import { consoleOf, sample, typed } from '../../../support/browser/samples.ts';
+import { test } from '../../../support/browser/test.ts';
 
 const PAGE = 'transactions/retries/';
 
@@ -21,9 +21,8 @@ const sum = async (figure: Locator, name: string) =>
   Number(await figure.locator('dl div', { hasText: name }).locator('dd').textContent());
 
 test('a longer think time lowers the count, and add wastes no attempts', { tag: '@phone' }, async ({
-  page,
+  watched: page,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'crowd');
   await figure.getByRole('button', { name: 'Think for 10 ms' }).click();
@@ -39,7 +38,6 @@ test('a longer think time lowers the count, and add wastes no attempts', { tag: 
   await toTheEnd(figure);
   await expect.poll(() => sum(figure, 'aborted')).toBe(0);
   expect(await sum(figure, 'committed')).toBeGreaterThan(quick / 2);
-  expect(trouble).toEqual([]);
 });
 
 test('the prediction is answered by the engine', async ({ page, hasTouch }) => {
@@ -49,8 +47,10 @@ test('the prediction is answered by the engine', async ({ page, hasTouch }) => {
   await expect(choice).toHaveAttribute('data-verdict', 'right');
 });
 
-test('clicks are counted over a network that loses responses', async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+test('clicks are counted over a network that loses responses', async ({
+  watched: page,
+  hasTouch,
+}) => {
   await page.goto(PAGE);
   const exercise = await startExercise(page, 'retries/exactly-once');
   await press(exercise.getByRole('button', { name: 'Run' }), hasTouch);
@@ -60,7 +60,6 @@ test('clicks are counted over a network that loses responses', async ({ page, ha
   await writeCode(exercise, SOLUTION.replace('catch {', backoff));
   await press(exercise.getByRole('button', { name: 'Run' }), hasTouch);
   await expect(exercise.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
-  expect(trouble).toEqual([]);
 });
 
 test('the console example runs twenty concurrent transactions', async ({ page }) => {

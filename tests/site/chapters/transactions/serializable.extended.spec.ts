@@ -1,6 +1,6 @@
 // Tests the validation page: placing other commits in the range that was read, and the exercise.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import type { ReadName } from '../../../../src/chapters/transactions/serializable/reads.ts';
 import { validation } from '../../../../src/chapters/transactions/serializable/scenario.ts';
 import type { Time } from '../../../../src/chapters/transactions/serializable/world.ts';
@@ -14,7 +14,7 @@ import {
   startPrediction,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor, promptOf } from '../../../support/captions.ts';
 
 const PAGE = 'transactions/serializable/';
@@ -27,8 +27,7 @@ const captionAt = (hour: number, time: Time, read: ReadName = 'scan 9:00 to 12:0
 
 test('a booking inside the read range conflicts, and one outside it does not', {
   tag: '@phone',
-}, async ({ page, hasTouch, browser }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch, browser }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'validation');
   const caption = root.locator('.figure-caption');
@@ -50,7 +49,6 @@ test('a booking inside the read range conflicts, and one outside it does not', {
   const there = await sharesItsMoment(root, browser);
   await expect(there.locator('.figure-caption')).toHaveText(captionAt(11, 'before', 'get 10:00'));
   await there.page().context().close();
-  expect(trouble).toEqual([]);
 });
 
 test('the verdict follows a drag, and a press on a free place', async ({ page }) => {
@@ -88,10 +86,8 @@ test('the prediction is answered by the engine, and shown', async ({ page, hasTo
   );
 });
 
-test('overlapping meetings are caught by the range that is read', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('overlapping meetings are caught by the range that is read', async ({ watched: page }) => {
   await page.goto(PAGE);
   const exercise = await startExercise(page, 'serializable/book-room');
   await solveByTheSolution(exercise, 'Booked: 10:00 and 10:30');
-  expect(trouble).toEqual([]);
 });

@@ -1,7 +1,7 @@
 // Tests the B-tree page: workloads, page sizes, share links, the prediction and the
 // exercise.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { SOLUTION } from '../../../../src/chapters/tree/b-tree/choose.ts';
 import { both } from '../../../../src/chapters/tree/b-tree/scenario.ts';
 import { expectCaptionAfter } from '../../../support/browser/captions.ts';
@@ -13,7 +13,7 @@ import {
   startPrediction,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'tree/b-tree/';
@@ -52,15 +52,13 @@ test('a larger scale plays a batch that costs the B-tree far more', async ({ pag
 });
 
 test('workloads run on both trees and are measured', { tag: '@phone' }, async ({
-  page,
+  watched: page,
   hasTouch,
 }) => {
-  const trouble = watchForTrouble(page);
   const figure = await open(page);
   await expect(figure.getByRole('img', { name: /^A tree of \d+ pages/ })).toBeVisible();
   await press(page.getByRole('button', { name: 'A scan of 20 keys' }), hasTouch);
   await expect(figure).toContainText('last read fetched from 2 tables', { timeout: 20_000 });
-  expect(trouble).toEqual([]);
 });
 
 test('by keyboard alone: a load, a step back, the end', async ({ page }) => {

@@ -1,6 +1,6 @@
 // Tests the compaction page: the merge, both strategies, and manual compaction.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { merge as mergeScenario } from '../../../../src/chapters/tree/compaction/merge-scenario.ts';
 import { beatThePicker } from '../../../../src/chapters/tree/compaction/picker-scenario.ts';
 import {
@@ -12,7 +12,7 @@ import {
   startPrediction,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'tree/compaction/';
@@ -130,8 +130,7 @@ test('a kept entry follows the slider to the new table', async ({ page }) => {
 
 test('the piles grow apart, a store answers a get, and ascending keys reverse the result', {
   tag: '@phone',
-}, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch }) => {
   await page.goto(PAGE);
   const trees = await startFigure(page, 'compaction');
   const { height } = (await trees.boundingBox())!;
@@ -151,7 +150,6 @@ test('the piles grow apart, a store answers a get, and ascending keys reverse th
   await toTheEnd(trees);
   await expect.poll(async () => (await piles()).map(Math.sign)).toEqual([0, 1]);
   expect((await trees.boundingBox())!.height).toBe(height);
-  expect(trouble).toEqual([]);
 });
 
 test('predictions are answered by the engine', async ({ page, hasTouch }) => {

@@ -1,7 +1,7 @@
 // Tests the Bloom filter page (queries, rebuilt filters, sweep and exercises) and the SSTable
 // page's section on block compression.
 
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { bloom } from '../../../../src/chapters/tree/bloom-and-compression/scenario.ts';
 import { compression } from '../../../../src/chapters/tree/table/compression-scenario.ts';
 import {
@@ -13,7 +13,7 @@ import {
   startSweep,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'tree/bloom-and-compression/';
@@ -21,8 +21,7 @@ const BLOCKS = 'tree/table/';
 
 test('tree/bloom-and-compression: any key can be queried, and a present key gets a maybe', {
   tag: '@phone',
-}, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch }) => {
   await page.goto(PAGE);
   const filter = await startFigure(page, 'bloom');
   await press(filter.getByText('order 15', { exact: true }), hasTouch);
@@ -45,7 +44,6 @@ test('tree/bloom-and-compression: any key can be queried, and a present key gets
   await filter.getByLabel('Any key').fill('no such crab');
   await press(filter.getByRole('button', { name: 'Query', exact: true }), hasTouch);
   await expect(filter.locator('.request')).toContainText('query no such crab');
-  expect(trouble).toEqual([]);
 });
 
 test('tree/bloom-and-compression: the reader adds a key, whose bits are set as its lines arrive', {
@@ -96,8 +94,7 @@ test('tree/bloom-and-compression: a larger filter has fewer false positives for 
 
 test('tree/bloom-and-compression: a sweep is measured in a worker, and a point of the plot opens its run', {
   tag: '@phone',
-}, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch }) => {
   await page.goto(PAGE);
   const sweep = await startSweep(page, 'false-positives');
   await press(sweep.getByRole('button', { name: 'Measure it here' }), hasTouch);
@@ -120,7 +117,6 @@ test('tree/bloom-and-compression: a sweep is measured in a worker, and a point o
   if (hasTouch) await filter.getByRole('button', { name: 'Close' }).tap();
   await expect(place).toBeInViewport();
   expect(await page.evaluate(() => scrollY)).toBe(scrolledPx);
-  expect(trouble).toEqual([]);
 });
 
 test('tree/bloom-and-compression: the prediction is answered by counting', async ({

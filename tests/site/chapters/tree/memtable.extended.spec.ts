@@ -1,7 +1,7 @@
 // Tests the memtable page: put, delete and get by button and keyboard, share links, the
 // prediction and the exercise.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { shareLink } from '../../../../engine/console/share-link.ts';
 import { askedFor, SOUGHT } from '../../../../src/chapters/tree/memtable/probe-scenario.ts';
 import { memtable } from '../../../../src/chapters/tree/memtable/scenario.ts';
@@ -12,7 +12,8 @@ import {
   startFigure,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { start, watchForTrouble } from '../../../support/browser/pages.ts';
+import { start } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor, mentioning } from '../../../support/captions.ts';
 
 const PAGE = 'tree/memtable/';
@@ -50,15 +51,13 @@ test('a flush moves the entries to a table, where a tombstone hides one', {
   );
 });
 
-test('a link that ends in a power cut offers a restart', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('a link that ends in a power cut offers a restart', async ({ watched: page }) => {
   const actions = [{ do: 'put', key: 'tuna' }, { do: 'snapshot' }, { do: 'cut' }];
   await page.goto(PAGE + shareLink('memtable', { version: 1, seed: 3, actions, cursor: 999 }));
   const figure = await startFigure(page, 'memtable');
   await figure.getByRole('button', { name: /^Restart/ }).click();
   await toTheEnd(figure);
   await expect(figure.locator('.shelves')).toHaveAccessibleName(/^Memtable 1: tuna/);
-  expect(trouble).toEqual([]);
 });
 
 test('the figure works by keyboard alone', async ({ page }) => {

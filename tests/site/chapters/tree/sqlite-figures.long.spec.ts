@@ -1,6 +1,6 @@
 // Tests the figures that run SQLite: their recordings, its download, and the reader's own histories.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import {
   captionOf,
   press,
@@ -10,7 +10,7 @@ import {
   toTheEnd,
   verdictOf,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 
 test.use({ serviceWorkers: 'block' });
 
@@ -22,11 +22,10 @@ async function finish(figure: Locator): Promise<void> {
 }
 
 test('tree/pages: only the reader’s own keys need SQLite, and none is lost while it loads', async ({
-  page,
+  watched: page,
   context,
   browser,
 }) => {
-  const trouble = watchForTrouble(page);
   const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await context.route('**/*.wasm', (route) => released.then(() => route.continue()));
   await page.goto('tree/pages/');
@@ -43,7 +42,6 @@ test('tree/pages: only the reader’s own keys need SQLite, and none is lost whi
   await finish(figure);
   await expect(figure).toContainText('16 rows');
   await sharesItsMoment(figure, browser);
-  expect(trouble).toEqual([]);
 });
 
 test('tree/pages: a failed download is reported, and the next press retries it', async ({

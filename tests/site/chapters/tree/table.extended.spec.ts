@@ -1,7 +1,7 @@
 // Tests the tables page: lookups by button and by typing, the file's bytes, share links and the
 // exercise.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { puzzle } from '../../../../src/chapters/tree/table/decode.ts';
 import { tableLookup } from '../../../../src/chapters/tree/table/scenario.ts';
 import {
@@ -12,7 +12,7 @@ import {
   startFigure,
   toTheEnd,
 } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 import { captionFor } from '../../../support/captions.ts';
 
 const PAGE = 'tree/table/';
@@ -54,8 +54,7 @@ test('selecting a key copies its block into memory, and a missing key copies non
 
 test('keys are looked up by button and by typing; a block is read, or nothing', {
   tag: '@phone',
-}, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+}, async ({ watched: page, hasTouch }) => {
   const figure = await open(page);
   await press(figure.getByRole('button', { name: 'Get lobster:spiny' }), hasTouch);
   await toTheEnd(figure);
@@ -85,7 +84,6 @@ test('keys are looked up by button and by typing; a block is read, or nothing', 
       ],
     }),
   );
-  expect(trouble).toEqual([]);
 });
 
 test('the opening view looks up a typed key in the table that it shows', { tag: '@phone' }, async ({

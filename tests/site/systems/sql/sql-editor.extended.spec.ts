@@ -1,12 +1,11 @@
 // The SQL editor, in the lab and in an exercise.
 
-import { expect, test } from '@playwright/test';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { expect } from '@playwright/test';
+import { test } from '../../../support/browser/test.ts';
 
 test('the lab’s editor loads on first use, completes names and marks an error', async ({
-  page,
+  watched: page,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.goto('lab/sql/');
   await expect(page.locator('.figure')).toHaveAttribute('data-state', 'ready');
   await expect(page.locator('.cm-editor')).toHaveCount(0);
@@ -37,7 +36,6 @@ test('the lab’s editor loads on first use, completes names and marks an error'
   await expect(editor.locator('.cm-error')).toHaveCount(0);
   await page.keyboard.press('Tab');
   await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeFocused();
-  expect(trouble).toEqual([]);
 });
 
 test('an exercise marks an index without a name, and gives the form that works', {

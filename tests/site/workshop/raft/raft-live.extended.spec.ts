@@ -1,12 +1,13 @@
 // Tests the reader's Raft in the live cluster view. The tests advance virtual time directly,
 // because a failover plays for ten seconds.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { PROGRESS_KEY } from '../../../../src/kit/page/progress-key.ts';
 import type { LivePlayer } from '../../../../src/kit/play/live-player.svelte.ts';
 import type { RaftSource } from '../../../../src/workshop/raft/live/run/raft-source.svelte.ts';
 import { press } from '../../../support/browser/figure.ts';
-import { overflowPx, start, violations, watchForTrouble } from '../../../support/browser/pages.ts';
+import { overflowPx, start, violations } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 
 type Hooked = HTMLElement & { readonly ferrisFigure: LivePlayer<RaftSource> };
 
@@ -31,10 +32,9 @@ const advance = (figure: Locator, ms: number) =>
   }, ms);
 
 test('the leader is killed, and another takes over', { tag: '@phone' }, async ({
-  page,
+  watched: page,
   hasTouch,
 }) => {
-  const trouble = watchForTrouble(page);
   const figure = await open(page);
   expect(page.workers(), 'no code runs before a press').toEqual([]);
   await press(button(figure, 'Kill the leader'), hasTouch);
@@ -50,7 +50,6 @@ test('the leader is killed, and another takes over', { tag: '@phone' }, async ({
   await expect(button(figure, /Server \d, off/)).toHaveCount(0);
   const time = figure.locator('.transport-count');
   await expect(time, 'an action resumes playback').not.toHaveText(String(await time.textContent()));
-  expect(trouble).toEqual([]);
 });
 
 test('pressing a cable cuts it', async ({ page }) => {
@@ -61,8 +60,7 @@ test('pressing a cable cuts it', async ({ page }) => {
   await expect(figure.locator('.link.cut')).toHaveCount(1);
 });
 
-test('restarting the step 8 solution by keyboard ends in a replay', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('restarting the step 8 solution by keyboard ends in a replay', async ({ watched: page }) => {
   const figure = await open(page);
   await figure.getByLabel('Code to run').selectOption('Step 8 solution');
   await button(figure, 'Server 1').focus();
@@ -79,7 +77,6 @@ test('restarting the step 8 solution by keyboard ends in a replay', async ({ pag
   await button(figure, 'Show the replay').click();
   await expect(caption(figure)).toContainText(/(election|state machine) safety.*Line \d+: /is);
   await expect(page.getByText('Where does it go wrong?')).toBeVisible();
-  expect(trouble).toEqual([]);
 });
 
 test('the reader’s draft runs, with its console output and its exception', async ({ page }) => {

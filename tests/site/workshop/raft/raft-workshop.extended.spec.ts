@@ -2,10 +2,10 @@
 // forgotten vote.
 
 import { readFileSync } from 'node:fs';
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { editorOf, writeCode } from '../../../support/browser/editor.ts';
 import { startExercise } from '../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../support/browser/pages.ts';
+import { test } from '../../../support/browser/test.ts';
 
 const solution = (name: string) => readFileSync(`src/workshop/raft/solutions/${name}.ts`, 'utf8');
 const button = (step: Locator, name: string) => step.getByRole('button', { name, exact: true });
@@ -16,8 +16,9 @@ async function open(page: Page, slug: string, number: number): Promise<Locator> 
   return startExercise(page, `workshop/raft-step-${number}`);
 }
 
-test('the starter fails step 1, and passing code carries over to step 2', async ({ page }) => {
-  const trouble = watchForTrouble(page);
+test('the starter fails step 1, and passing code carries over to step 2', async ({
+  watched: page,
+}) => {
   const step = await open(page, 'requests', 1);
   await button(step, 'Run').click();
   await expect(step.locator('.verdict')).toHaveAttribute('data-verdict', 'wrong');
@@ -43,7 +44,6 @@ test('the starter fails step 1, and passing code carries over to step 2', async 
   await button(next, 'Earlier versions (3)').click();
   await expect(next.locator('[data-outcome]').first()).toContainText('in the editor');
   await expect(editorOf(next)).toContainText('My first server');
-  expect(trouble).toEqual([]);
 });
 
 test('code that passed more lenient tests is kept, and its failure is explained', {
@@ -87,9 +87,8 @@ test('a pass reports its costs beside those of the solution', { tag: '@long' }, 
 });
 
 test('a run can be stopped, and a forgotten vote opens a replay next to its line', async ({
-  page,
+  watched: page,
 }) => {
-  const trouble = watchForTrouble(page);
   await page.setViewportSize({ width: 1280, height: 800 });
   const step = await open(page, 'restarts', 9);
   await writeCode(step, solution('09-restarts'));
@@ -111,5 +110,4 @@ test('a run can be stopped, and a forgotten vote opens a replay next to its line
   );
   await expect(step.locator('.cm-wrong')).toBeInViewport();
   await expect(step.locator('.cm-wrong')).toContainText('RequestVoteResponse');
-  expect(trouble).toEqual([]);
 });

@@ -1,7 +1,7 @@
 // Tests the figures on splitting and moving ranges: a hot range is split and moved,
 // and the exercise is judged by the load that servers report.
 
-import { expect, type Locator, test } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import {
   predict,
   press,
@@ -11,7 +11,7 @@ import {
   toTheEnd,
   verdictOf,
 } from '../../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../../support/browser/pages.ts';
+import { test } from '../../../../support/browser/test.ts';
 
 const PAGE = 'distribution/ranges/';
 /** Of 40 requests a second; a server's own second may be a little longer. */
@@ -39,8 +39,10 @@ test('the two buttons spread the load over all servers', { tag: '@phone' }, asyn
   expect(Math.max(...loads)).toBeLessThan(22);
 });
 
-test('half of a range goes to an idle server', { tag: '@phone' }, async ({ page, hasTouch }) => {
-  const trouble = watchForTrouble(page);
+test('half of a range goes to an idle server', { tag: '@phone' }, async ({
+  watched: page,
+  hasTouch,
+}) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'balance');
   await expect(figure.getByLabel('Key to split or move')).toBeVisible();
@@ -52,7 +54,6 @@ test('half of a range goes to an idle server', { tag: '@phone' }, async ({ page,
   await expect(figure.getByRole('button', { name: 'Split before' })).toBeDisabled();
   await change(figure, 'eel', 'Move to S2', hasTouch);
   await expect(loads).toHaveText([/^(19|20|21)$/, /^(19|20|21)$/, '0']);
-  expect(trouble).toEqual([]);
 });
 
 test('the exercise is judged by the load that servers report', { tag: '@phone' }, async ({

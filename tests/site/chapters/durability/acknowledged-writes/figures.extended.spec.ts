@@ -1,6 +1,6 @@
 // Tests the chapter's two figures by mouse, touch and keyboard.
 
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import {
   captionOf,
   type Hooked,
@@ -9,7 +9,7 @@ import {
   startFigure,
   toTheEnd,
 } from '../../../../support/browser/figure.ts';
-import { watchForTrouble } from '../../../../support/browser/pages.ts';
+import { test } from '../../../../support/browser/test.ts';
 
 const PAGE = 'durability/acknowledged-writes/';
 
@@ -87,10 +87,9 @@ for (const [id, presses] of [
   });
 
 test('the reader cuts the power while the race runs', { tag: '@phone' }, async ({
-  page,
+  watched: page,
   hasTouch,
 }) => {
-  const trouble = watchForTrouble(page);
   const figure = await open(page, 'sync-race');
   const losses = figure.locator('[data-part="losses"]');
   await expect(losses).toHaveCount(0);
@@ -100,7 +99,6 @@ test('the reader cuts the power while the race runs', { tag: '@phone' }, async (
   await expect(losses).toHaveText([/[1-9]\d* lost/, /\d+ lost/, '0 lost']);
   await press(button(figure, 'Start the race'), hasTouch);
   await expect(losses.last()).toHaveText('0 at risk');
-  expect(trouble).toEqual([]);
 });
 
 test('a cut after a drag loses the orders at risk, and can be shared', async ({
