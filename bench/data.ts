@@ -59,13 +59,6 @@ export function checksum(value: Uint8Array): number {
   );
 }
 
-/** Returns the record number for a key. */
-export function indexOfKey(key: Uint8Array): number {
-  let number = 0;
-  for (let i = 0; i < KEY_BYTES; i++) number = number * 10 + (key[i] as number) - 0x30;
-  return number >>> 1;
-}
-
 function keyOf(number: number): Uint8Array<ArrayBuffer> {
   const key = new Uint8Array(KEY_BYTES);
   for (let i = KEY_BYTES - 1, rest = number; i >= 0; i--) {

@@ -35,11 +35,9 @@ function readSelections(): Selection[] {
   const { ci, shard } = values;
   const tier = values.tier as Tier | undefined;
   try {
-    tiersAfter(tier);
-    const [index = 0, count = 0] = /^\d+\/\d+$/.test(shard ?? '')
-      ? shard!.split('/').map(Number)
-      : [];
-    if (shard !== undefined && !(index >= 1 && index <= count))
+    tiersAfter(tier); // refuses an unknown tier
+    const [, index, count] = /^([1-9]\d*)\/(\d+)$/.exec(shard ?? '1/1') ?? [];
+    if (!(Number(index) <= Number(count)))
       throw new Error(`There is no shard "${shard}". Write the third of 13 as 3/13.`);
     if ([ci, shard, paths[0]].filter(Boolean).length > 1 || (ci && tier))
       throw new Error('A shard takes no PATH, and --ci selects its own tests.');
