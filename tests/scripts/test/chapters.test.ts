@@ -38,7 +38,8 @@ test('each test in a part’s shared specs names its page', { tags: 'extended' }
   // The specs above the parts' directories generate their titles from the built site.
   const specs = LOCKS.shared.filter((file) => /\/chapters\/.+\/.+\.spec\.ts$/.test(file));
   const command = ['node_modules/@playwright/test/cli.js', 'test', '--list', '--reporter=list'];
-  const list = String(execFileSync(process.execPath, [...command, ...specs]));
+  const env = { ...process.env, TEST_TIER: 'long' };
+  const list = String(execFileSync(process.execPath, [...command, ...specs], { env }));
   const tests = [...list.replaceAll('\\', '/').matchAll(/(site\/\S+\.ts):\d+:\d+ › (.+)/g)];
   expect(new Set(tests.map(([, file]) => `tests/${file}`))).toEqual(new Set(specs));
   const unnamed = tests.filter(([, file, title]) => lacksPage(`tests/${file}`, title!));
