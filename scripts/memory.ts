@@ -25,13 +25,13 @@ function limitMiB(): number {
 export function memoryPlan(memoryMiB = limitMiB(), cores = availableParallelism()): MemoryPlan {
   const aloneMiB = memoryMiB - RESERVED_MIB - VITEST_MIB;
   const besideBuildMiB = aloneMiB - BUILD_MIB;
-  // Each worker loads and compiles the engine, so one that has to share a core only adds work.
-  const workersIn = (freeMiB: number, freeCores: number): number =>
-    Math.max(1, Math.min(freeCores, Math.floor(freeMiB / WORKER_MIB)));
+  // No core is reserved for the build, because that core would be idle once the build has ended.
+  const workersIn = (freeMiB: number): number =>
+    Math.max(1, Math.min(cores, Math.floor(freeMiB / WORKER_MIB)));
   return {
     isShort: besideBuildMiB < WORKER_MIB,
-    workers: workersIn(aloneMiB, cores),
-    workersBesideBuild: workersIn(besideBuildMiB, cores - 1),
+    workers: workersIn(aloneMiB),
+    workersBesideBuild: workersIn(besideBuildMiB),
   };
 }
 

@@ -8,7 +8,7 @@ test.each([
   [6, 16, { isShort: true, workers: 4 }],
   [8, 16, { isShort: false, workers: 6, workersBesideBuild: 2 }],
   [24, 1, { isShort: false, workers: 1, workersBesideBuild: 1 }],
-  [24, 8, { isShort: false, workers: 8, workersBesideBuild: 7 }],
+  [24, 8, { isShort: false, workers: 8, workersBesideBuild: 8 }],
 ])('the plan for %i GiB and %i cores', (gib, cores, plan) => {
   expect(memoryPlan(gib * 1024, cores)).toMatchObject(plan);
 });
