@@ -225,13 +225,14 @@ function derivation(): string[] {
   ];
 }
 
-test('each turn of the wheel shows the next list of the derivation', async ({ page }) => {
+test('each paragraph of the derivation shows its list at the reading line', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 790 });
   await page.goto(PAGE);
   const list = page.locator('[data-beside]');
   await expect(captionOf(list)).toHaveText(promptOf(skipList));
-  for (const caption of derivation()) {
-    await page.mouse.wheel(0, 120);
+  for (const [index, caption] of derivation().entries()) {
+    const paragraph = await page.locator('p:has(.cue[data-main])').nth(index).boundingBox();
+    await page.mouse.wheel(0, paragraph!.y - 300);
     await expect(captionOf(list)).toHaveText(caption);
   }
 });
