@@ -151,15 +151,19 @@ const IN_THIS_THREAD: Operations = {
     await session.idle(2000);
   },
 
-  /** Scans over deleted keys often enough to make the housekeeper remove them. */
+  /**
+   * Scans over deleted keys repeatedly. If some keys remain, the gaps are too short to be remembered
+   * as empty spans, and the scans make the housekeeper remove the tombstones.
+   */
   async pollEmptyQueue(session) {
-    if (!session.random.chance(1, 8)) return;
-    await commit(
-      session,
-      session.inputs.keys.map((key): Write => ({ type: 'delete', key })),
-    );
-    if (session.random.chance(1, 2)) await flush(session);
-    for (let polls = 0; polls < 160; polls++) Array.from(session.db.scanSync({ limit: 1 }));
+    const { db, inputs, random } = session;
+    if (!random.chance(1, 8)) return;
+    const keepsSome = random.chance(2, 3);
+    const write = (key: string, index: number): Write =>
+      keepsSome && index % 40 === 0 ? inputs.put(key) : { type: 'delete', key };
+    await commit(session, inputs.keys.map(write));
+    if (random.chance(1, 2)) await flush(session);
+    for (let polls = 0; polls < 160; polls++) Array.from(db.scanSync({ limit: 10 }));
   },
 };
 
