@@ -11,7 +11,7 @@ import { hashedFigures, nodeHash } from './scenario-hashes.ts';
 
 interface Tab {
   goto(url: string): Promise<unknown>;
-  evaluate<T>(run: (argument: string) => T, argument?: string): Promise<Awaited<T>>;
+  evaluate(run: (...args: any[]) => unknown, ...args: any[]): Promise<any>;
 }
 
 const LONG = { tag: '@long' };
@@ -67,7 +67,7 @@ export function testTheSite(browser: 'Firefox' | 'WebKit', tab: () => Tab): void
     baseURL,
   }) => {
     await tab().goto(`${baseURL}reference/console/`);
-    const shown = await tab().evaluate(resultsOfSamples);
+    const shown: string[] = await tab().evaluate(resultsOfSamples);
     expect(shown.filter((line) => line.startsWith('error'))).toEqual([]);
     expect(shown).toEqual(expect.arrayContaining(["result 'deep orange'", "result '400'"]));
   });
