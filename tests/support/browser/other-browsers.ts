@@ -11,6 +11,7 @@ import { hashedFigures, nodeHash } from './scenario-hashes.ts';
 
 interface Tab {
   goto(url: string): Promise<unknown>;
+  // biome-ignore lint/suspicious/noExplicitAny: the two drivers' signatures have no common type
   evaluate(run: (...args: any[]) => unknown, ...args: any[]): Promise<any>;
 }
 
