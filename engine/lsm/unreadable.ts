@@ -84,9 +84,12 @@ export function unreadableFiles(
   });
 }
 
-/** Applies rule 1 to a file whose name starts with its number. */
-export function isUnreadable(files: Files, name: string): boolean {
-  const number = Number.parseInt(name, 10);
+/** Applies rule 1. `number` is the one in the file's header, which usually also starts its name. */
+export function isUnreadable(
+  files: Files,
+  name: string,
+  number = Number.parseInt(name, 10),
+): boolean {
   if (!hasContents(files, name) || isHeaderOf(readHeaderBytes(files, name), number)) return false;
   return name.endsWith('.sst') || !hasRecords(files, name, number);
 }

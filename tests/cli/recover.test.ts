@@ -109,6 +109,11 @@ test('damaged keys are reported as missing unless another replica has them', {
   expect(await entriesIn(both.output)).toEqual(entries);
 });
 
+test('intact directories have no problems', { tags: 'extended' }, async () => {
+  const { report } = await recover(...releasedCluster().directories);
+  expect(report.sources).toMatchObject(Array(6).fill({ problems: [] }));
+});
+
 test('a log that cannot be read is reported as a problem', { tags: 'extended' }, async () => {
   const [damaged = '', intact = ''] = releasedCluster().directories;
   for (const role of ['coordinator', 'storage']) {

@@ -28,6 +28,7 @@ import { countKeys } from '../../lsm/copied-entries.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
 import { isUnreadable } from '../../lsm/unreadable.ts';
+import { raftLogSeal } from '../../replication/file-names.ts';
 import type { Version } from '../records.ts';
 import { hasDiverged } from '../storage/divergence.ts';
 import { generationsIn } from '../storage/generations.ts';
@@ -172,6 +173,12 @@ function missingBatchesOf({ ranges }: Plan, history: History): MissingBatch[] {
   });
 }
 
+/** Returns the number in a log's header, which also seals its records. */
+function sealOf(log: string): number {
+  const number = Number.parseInt(log, 10);
+  return log.endsWith('.rft') ? raftLogSeal(number) : number;
+}
+
 /** Reads every directory. An unreadable one is reported and skipped. */
 function readSurvivors(survivors: readonly Survivor[]): {
   histories: History[];
@@ -187,7 +194,7 @@ function readSurvivors(survivors: readonly Survivor[]): {
     try {
       const logs = files.list().filter((file) => /^\d+\.(wal|rft)$/.test(file));
       const unreadable = logs
-        .filter((file) => isUnreadable(files, file))
+        .filter((file) => isUnreadable(files, file, sealOf(file)))
         .map((file) => `${file} cannot be read`);
       if (role === 'coordinator') {
         const history = readHistory(files, batches);
