@@ -19,6 +19,7 @@ export const NEVER_ROTATED = [
   'tests/engine/distributed/hashes.',
   'tests/scripts/test/chapters.test.ts',
   'tests/site/chapters/memory/typescript.extended.test.ts',
+  'tests/site/chapters/phrases.test.ts',
   'tests/site/chapters/recorded.extended.test.ts',
   'tests/site/chapters/step-code.extended.test.ts',
   'tests/site/pages/pages.spec.ts',

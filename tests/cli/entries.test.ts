@@ -81,19 +81,16 @@ test('every form of help shows where the directory goes', async () => {
     expect((await cli(words, { cwd })).stdout).toContain('Usage: ferrisdb DIR get [options] <key>');
 });
 
-test.runIf(existsSync('/dev/full'))(
-  'a full disk behind standard output is an error',
-  { tags: 'extended' },
-  async () => {
-    const data = join(scratch(), 'data');
-    await cli([data, 'put', 'a', 'b']);
-    const full = openSync('/dev/full', 'w');
-    const ended = ferrisdb([data, 'export'], { stdio: ['ignore', full, 'pipe'] });
-    closeSync(full);
-    expect(ended).toMatchObject({ status: 2 });
-    expect(ended.stderr).toContain('ENOSPC');
-  },
-);
+test('a full disk behind standard output is an error', { tags: 'extended' }, async ({ skip }) => {
+  skip(!existsSync('/dev/full'));
+  const data = join(scratch(), 'data');
+  await cli([data, 'put', 'a', 'b']);
+  const full = openSync('/dev/full', 'w');
+  const ended = ferrisdb([data, 'export'], { stdio: ['ignore', full, 'pipe'] });
+  closeSync(full);
+  expect(ended).toMatchObject({ status: 2 });
+  expect(ended.stderr).toContain('ENOSPC');
+});
 
 test('a locked database reports the process that holds it', { tags: 'extended' }, async () => {
   const data = scratch();
@@ -111,32 +108,29 @@ test('a locked database reports the process that holds it', { tags: 'extended' }
   await once(holder, 'exit');
 });
 
-test.skipIf(process.platform === 'win32')(
-  'a read-only directory can be read',
-  { tags: 'extended' },
-  async () => {
-    // Root's own temporary directory may be closed to other users.
-    const data = process.getuid?.() === 0 ? scratch('/tmp') : scratch();
-    await cli([data, 'put', 'crab', 'orange']);
-    const files = readdirSync(data);
-    for (const file of files) chmodSync(join(data, file), 0o444);
-    chmodSync(data, 0o555);
-    // Permissions do not apply to root, so the child switches to another user. It loads the command
-    // first, because that user may have no access to the checkout or to the node binary.
-    const script = `
+test('a read-only directory can be read', { tags: 'extended' }, async ({ skip }) => {
+  skip(process.platform === 'win32');
+  // Root's own temporary directory may be closed to other users.
+  const data = process.getuid?.() === 0 ? scratch('/tmp') : scratch();
+  await cli([data, 'put', 'crab', 'orange']);
+  const files = readdirSync(data);
+  for (const file of files) chmodSync(join(data, file), 0o444);
+  chmodSync(data, 0o555);
+  // Permissions do not apply to root, so the child switches to another user. It loads the command
+  // first, because that user may have no access to the checkout or to the node binary.
+  const script = `
     const { run } = await import(${JSON.stringify(compiledUrl('cli/run.ts'))});
     if (process.getuid() === 0) process.setuid(65534);
     for (const words of [['get', 'crab'], ['verify'], ['put', 'a', 'b']])
       console.log(words[0], await run(['.', ...words]));`;
-    const child = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
-      cwd: data,
-      encoding: 'utf8',
-    });
-    chmodSync(data, 0o755);
-    expect(child.stdout, child.stderr).toBe('orange\nget 0\nverify 0\nput 2\n');
-    expect(readdirSync(data)).toEqual(files);
-  },
-);
+  const child = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
+    cwd: data,
+    encoding: 'utf8',
+  });
+  chmodSync(data, 0o755);
+  expect(child.stdout, child.stderr).toBe('orange\nget 0\nverify 0\nput 2\n');
+  expect(readdirSync(data)).toEqual(files);
+});
 
 test.each([
   ['y\n', 0, '0\n'],

@@ -91,21 +91,18 @@ test('a second process is told which process holds the lock, and killing the own
   await expectFree();
 });
 
-test.runIf(existsSync('/proc/self/stat'))(
-  'a zombie process does not hold the lock',
-  { tags: 'extended' },
-  async () => {
-    // A shell that becomes another program never asks how its children have ended.
-    const script = '"$@" & exec sleep 1000';
-    const { said } = await opener('sh', '-c', script, 'sh');
-    expect(said).toBe('opened');
-    const pid = Number(/^=lock\.(\d+)/.exec(locks()[0]!)![1]);
-    process.kill(pid, 'SIGKILL');
-    const state = () => readFileSync(`/proc/${pid}/stat`, 'latin1').split(') ')[1]![0];
-    while (state() !== 'Z') await new Promise((resolve) => setTimeout(resolve, 10));
-    await expectFree();
-  },
-);
+test('a zombie process does not hold the lock', { tags: 'extended' }, async ({ skip }) => {
+  skip(!existsSync('/proc/self/stat'));
+  // A shell that becomes another program never asks how its children have ended.
+  const script = '"$@" & exec sleep 1000';
+  const { said } = await opener('sh', '-c', script, 'sh');
+  expect(said).toBe('opened');
+  const pid = Number(/^=lock\.(\d+)/.exec(locks()[0]!)![1]);
+  process.kill(pid, 'SIGKILL');
+  const state = () => readFileSync(`/proc/${pid}/stat`, 'latin1').split(') ')[1]![0];
+  while (state() !== 'Z') await new Promise((resolve) => setTimeout(resolve, 10));
+  await expectFree();
+});
 
 describe('worker threads', () => {
   async function workerThatOpens(then = ''): Promise<{ worker: Worker; said: string }> {

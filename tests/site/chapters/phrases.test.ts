@@ -1,4 +1,4 @@
-// Whatever moves for over half a second does so under a phrase. Each figure is checked after its
+// Whatever moves for over half a second does so under a phrase. A figure is checked after its
 // script and each button, and in the slower tiers also after each cue and after random presses.
 
 import { readFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { allChapters } from '../../../src/site/contents.ts';
 import { scenarios } from '../../../src/site/scenarios.ts';
 import { cuesOf } from '../../support/page-cues.ts';
 import { connectSqlite } from '../../support/sqlite-figures.ts';
-import { sampleSize } from '../../support/tiers.ts';
+import { oneIn, sampleSize } from '../../support/tiers.ts';
 import { buttonHistories, played } from './button-histories.ts';
 
 beforeAll(connectSqlite);
@@ -21,7 +21,7 @@ function distinct(faults: readonly string[]): string[] {
   return [...new Map(faults.map((one) => [one.replace(/\d+|\b[A-H]\b/g, ''), one])).values()];
 }
 
-for (const { page, scenario } of scenarios)
+for (const { page, scenario } of oneIn(10, scenarios))
   test(`${page}: ${scenario.id} has a phrase for each step that moves`, () => {
     const faults = [...buttonHistories(scenario, WALKS)].flatMap((actions) =>
       missingPhrases(scenario, played(scenario, actions).result),

@@ -90,7 +90,7 @@ describe('a move under traffic', () => {
     }
   }
 
-  test('can be interrupted by a read at every moment', () => {
+  test('can be interrupted by a read at every moment', { tags: 'extended' }, () => {
     interruptEverywhere({ do: 'read', key: 'bee' });
   });
 

@@ -210,26 +210,32 @@ describe('a crash during a write', () => {
     .map((at) => at + 1)
     .slice(0, -1);
 
-  test.for([1, 2, 3, 4, 5])('of server %i is drawn and told as it happens', (node) => {
-    for (const events of moments) {
-      const given = [...ready, { ...put('1'), events }];
-      const { action } = serverButtons(resultOfRun(replication, given).state, node)[0]!;
-      const { state } = resultOfRun(replication, [...given, action]);
-      const restart: RaftAction = { do: 'restart', node, until: 'started', forTicks: 200_000 };
-      const { log } = resultOfRun(replication, [...given, action, restart]).state.nodes[node - 1]!;
-      expect(copyOn(state.nodes[node - 1]!, latestWrite(state)), `after ${events} events`).toBe(
-        log.entries.some(({ kind }) => kind === 'command') ? 'durable' : 'none',
-      );
+  test.for([1, 2, 3, 4, 5])(
+    'of server %i is drawn and told as it happens',
+    { tags: 'extended' },
+    (node) => {
+      for (const events of moments) {
+        const given = [...ready, { ...put('1'), events }];
+        const { action } = serverButtons(resultOfRun(replication, given).state, node)[0]!;
+        const { state } = resultOfRun(replication, [...given, action]);
+        const restart: RaftAction = { do: 'restart', node, until: 'started', forTicks: 200_000 };
+        const { log } = resultOfRun(replication, [...given, action, restart]).state.nodes[
+          node - 1
+        ]!;
+        expect(copyOn(state.nodes[node - 1]!, latestWrite(state)), `after ${events} events`).toBe(
+          log.entries.some(({ kind }) => kind === 'command') ? 'durable' : 'none',
+        );
 
-      const { outcome, attempts } = state.operations[0]!;
-      const sentences = sentencesOf(replication, given.at(-1)!, action);
-      const result = sentences.at(-1)!;
-      expect(outcome).toBe('ok');
-      expect(/had to retry.*election/.test(result)).toBe(attempts.length > 1);
-      expect(/becomes leader/.test(sentences.join())).toBe(attempts.length > 1);
-      expect(/sends its request/.test(sentences.join())).toBe(attempts.length > 1);
-      expect(result.includes('only once')).toBe(state.commands.some((one) => one.duplicate));
-      if (node > 2) expect(result).not.toContain('slow disk');
-    }
-  });
+        const { outcome, attempts } = state.operations[0]!;
+        const sentences = sentencesOf(replication, given.at(-1)!, action);
+        const result = sentences.at(-1)!;
+        expect(outcome).toBe('ok');
+        expect(/had to retry.*election/.test(result)).toBe(attempts.length > 1);
+        expect(/becomes leader/.test(sentences.join())).toBe(attempts.length > 1);
+        expect(/sends its request/.test(sentences.join())).toBe(attempts.length > 1);
+        expect(result.includes('only once')).toBe(state.commands.some((one) => one.duplicate));
+        if (node > 2) expect(result).not.toContain('slow disk');
+      }
+    },
+  );
 });

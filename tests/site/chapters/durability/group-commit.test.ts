@@ -65,7 +65,9 @@ function checkCuts(actions: readonly GroupAction[], stride = 1): void {
 }
 
 describe('a power cut recovers exactly the writes that are drawn on the disk', () => {
-  test('at every event of a short race', () => checkCuts(loadUnder({}, { clients: 5 })));
+  test('at every event of a short race', { tags: 'extended' }, () =>
+    checkCuts(loadUnder({}, { clients: 5 })),
+  );
 
   test.for([{}, { waitTicks: 40 }, { logBytes: 512 }, { groupMax: 2 }])(
     'at every event with %o',

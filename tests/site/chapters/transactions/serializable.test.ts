@@ -76,7 +76,9 @@ test.each(READ_NAMES)('%s: the engine aborts exactly for a card in the rectangle
   }
 });
 
-test('with two bookings, time only advances, and no step begins with a jump', () => {
+test('with two bookings, time only advances, and no step begins with a jump', {
+  tags: 'extended',
+}, () => {
   const pairs = TIMES.flatMap((first) => TIMES.map((second): Time[] => [first, second]));
   const plans = READ_NAMES.flatMap((read) =>
     pairs.map((times) => ({ ...run(read, [15, 11]), times })),

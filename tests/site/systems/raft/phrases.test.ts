@@ -51,7 +51,7 @@ test.each([
     lab,
     () => [lessonOf(lab).actions, ...[1, 2, 3].map((seed) => randomActions(lab, seed, 16))],
   ],
-])('%s announces no election or commit early', (_, scenario, histories) => {
+])('%s announces no election or commit early', { tags: 'extended' }, (_, scenario, histories) => {
   const checked = new Set<string>();
   for (const actions of histories()) {
     const { result, fold, narration, steps } = played(scenario, actions);

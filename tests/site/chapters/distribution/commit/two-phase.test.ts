@@ -122,6 +122,7 @@ describe('the figure of two-phase commit', () => {
 
   test.each([1, 2, coordinator])(
     'node %i can crash at any moment, and its restart ends the transfer',
+    { tags: 'extended' },
     (node) => {
       for (const beginning of beginnings) {
         const faults = [false, true].map((isOff) => switchOf(node, isOff).action);

@@ -120,8 +120,11 @@ function expectEveryCut(actions: readonly ManifestAction[]): void {
   }
 }
 
-test('a cut at any event of a compaction recovers what was drawn and forecast', () =>
-  expectEveryCut([COMPACT]));
+test(
+  'a cut at any event of a compaction recovers what was drawn and forecast',
+  { tags: 'extended' },
+  () => expectEveryCut([COMPACT]),
+);
 
 const cutAfter = (after: number): ManifestAction => ({ do: 'cut', after });
 
