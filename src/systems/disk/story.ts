@@ -143,5 +143,5 @@ function survivors(passage: DiskPassage): Caption {
   const durable = passage.before.files[0]?.durableBytes ?? 0;
   return size === durable
     ? [`After the restart, the file contains exactly the ${size} bytes that were already durable.`]
-    : sentence`The file has ${size} bytes: ${durable} were already ${DURABLE}, and ${size - durable} remain by chance. Only a sync guarantees that data survives.`;
+    : sentence`The file has ${size} bytes, of which ${durable} were already ${DURABLE}. The other ${size - durable} remain by chance, and may be torn or wrong.`;
 }

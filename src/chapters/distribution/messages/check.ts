@@ -33,7 +33,7 @@ export function suspectsLiveServer({ entries, state }: Attempt): Verdict {
 /** Reports the reader's progress as the longest current wait for a heartbeat. */
 function closest({ opinions, cluster }: MessagesState): string {
   const silences = opinions.map(({ heardTicks }) => cluster.nowTicks - (heardTicks ?? 0));
-  return `At the end of this run, the longest wait for a heartbeat is ${msText(Math.max(...silences))}, and the timeout is ${msText(TIMEOUT_TICKS)}.`;
+  return `At the end of this run, no server has been silent for over ${msText(Math.max(...silences))}, and the timeout is ${msText(TIMEOUT_TICKS)}.`;
 }
 
 /**

@@ -42,7 +42,8 @@ function actions(player: PlayerOf<TrialScenario>) {
     Object.values(changes).some((value) => value === read || value === replicas);
   const shown = Math.max(0, Object.values(variants).findIndex(isShown));
   const next = player.cursor === player.length ? shown + 1 : shown;
-  return buttons.map((button, at) => ({ ...button, isSuggested: at === next }));
+  const isManual = next === buttons.length; // Step must not return to the faulty variant
+  return buttons.map((button, at) => ({ ...button, isSuggested: at === next, isManual }));
 }
 </script>
 

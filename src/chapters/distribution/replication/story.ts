@@ -32,7 +32,7 @@ export interface Write {
   readonly operation: OperationView;
   /** The entries that leaders have appended for it. A retry adds another. */
   readonly entries: readonly CommandView[];
-  /** The servers that the current leader knows to have the write on disk. */
+  /** The servers whose copies the leader has counted. An acknowledged write outlasts that count. */
   readonly confirmed: readonly number[];
 }
 
@@ -47,7 +47,11 @@ export function latestWrite(state: RaftState): Write | undefined {
   );
   const [leader] = leadersOf(state);
   const held = leader && entryOn(leader, { entries });
-  const confirmed = held ? confirmedBy(leader, held.index) : [];
+  const counted = held ? confirmedBy(leader, held.index) : [];
+  const isForgotten = operation.outcome === 'ok' && counted.length < majority(state.nodes.length);
+  const confirmed = isForgotten
+    ? state.nodes.filter((node) => copyOn(node, { entries }) === 'durable').map(({ id }) => id)
+    : counted;
   return { text: `${key} = ${value}`, operation, entries, confirmed };
 }
 

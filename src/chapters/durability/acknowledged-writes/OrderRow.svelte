@@ -93,7 +93,7 @@ function travel(start: number, end: number, part = progress): number {
     {/if}
     <p class="outcome" style:--tip="{tipPercent(search)}%">
       <b>{isRejected(write, state.store) ? 'Rejected' : OUTCOMES[to.verdict]}</b>
-      <span>{purchase}: not in memory, not on disk</span>
+      <span>not in memory, not on disk</span>
     </p>
   {/if}
 </li>

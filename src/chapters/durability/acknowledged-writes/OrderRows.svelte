@@ -28,7 +28,8 @@ const hasDiskCache = $derived(lies || Boolean(unstored?.length));
 const note = $derived.by(() => {
   if (store.phase === 'refused') return 'won’t open';
   const { length } = unsyncedIn(store);
-  return length > 0 ? `${length} not synced` : 'needs power';
+  if (length > 0) return `${length} not synced`;
+  return hasDiskCache ? 'volatile' : 'needs power'; // four columns leave less room
 });
 
 /** The steps of a restart share one state, so an order's verdict waits for the step about it. */
@@ -153,9 +154,13 @@ ol {
     letter-spacing: -0.02em;
   }
 
-  /* Four columns leave no room for the icons. */
-  .orders:has(:global([data-part='disk-cache'])) :global(.medium svg) {
-    display: none;
+  /* Four columns leave no room for the icons, or for a name on two lines. */
+  .orders:has(:global([data-part='disk-cache'])) :global(.medium) {
+    white-space: nowrap;
+
+    :global(svg) {
+      display: none;
+    }
   }
 }
 </style>

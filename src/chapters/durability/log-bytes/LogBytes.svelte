@@ -63,6 +63,9 @@ const showsFields = $derived(
     (shown.latest ? shown.latest === 'edit' : player.run.history.actions.length < SCRIPT.length),
 );
 const record = $derived(log.records[selected]);
+const startByte = $derived(
+  chosen !== undefined && record ? record.offset : (changedAt ?? LAST_BYTE),
+);
 const isWhole = $derived(record && record.offset + record.size <= log.bytes.length);
 const hasDamage = $derived(!pending && player.buttons[0]?.unavailable === undefined);
 const offer = new Steady(player, () => ({
@@ -173,7 +176,7 @@ function onsubmit(event: SubmitEvent): void {
   {/snippet}
 </Figure>
 
-{#snippet bytes()}<BytesStage {player} start={changedAt ?? LAST_BYTE} />{/snippet}
+{#snippet bytes()}<BytesStage {player} start={startByte} />{/snippet}
 {#snippet modes()}<ModesStage {player} />{/snippet}
 
 <style>

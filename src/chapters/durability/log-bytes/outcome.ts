@@ -70,7 +70,7 @@ export function fateOf(
   if (phase === 'refused') return 'unread';
   if (replayed.includes(offset)) return 'kept';
   if (phase === 'opening') return undefined;
-  if (key === 'header') return recovery.replayed.length > 0 ? 'kept' : 'lost';
+  if (key === 'header') return isDamaged(log, 0, size) || log.bytes.length === 0 ? 'lost' : 'kept';
   return isDamaged(log, offset, size) ? 'bad' : 'lost';
 }
 

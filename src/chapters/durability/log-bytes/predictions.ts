@@ -21,7 +21,12 @@ function outcomeOf(...damage: LogAction[]): Pick<PredictionDeclaration, 'answer'
 
 /** An offset inside the frame of the sixth record. */
 const IN_SIXTH_FRAME = resultOfRun(logBytes, SCRIPT).state.log.bytes.length + 6;
-export const TEAR_SIXTH: readonly LogAction[] = [APPEND, { do: 'truncate', size: IN_SIXTH_FRAME }];
+export const TEAR_SIXTH: LogAction = {
+  ...APPEND,
+  do: 'interrupt',
+  reached: 'cache',
+  end: IN_SIXTH_FRAME,
+};
 
 export const flipSecond: PredictionDeclaration = {
   id: 'log-bytes/flip-second',
@@ -72,5 +77,5 @@ export const flipLast: PredictionDeclaration = {
       why: 'Recovery would need to know that record 5 was durable. Only the frame of record 6 could have shown that, and it is torn.',
     },
   ],
-  ...outcomeOf(...TEAR_SIXTH, flip(5)),
+  ...outcomeOf(TEAR_SIXTH, flip(5)),
 };

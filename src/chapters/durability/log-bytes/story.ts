@@ -49,8 +49,9 @@ export function narrate(passage: LogPassage): StepDrafts {
   const cut = passage.find('log.cut');
   if (cut)
     return [...cutSteps(passage, cut), { ...result, caption: cutResultOf(passage, recovery) }];
-  const isSilent = action.do === 'set' && verdict === 'torn tail' && !after.isTorn;
-  const lost = isSilent ? after.log.records.length - keptWrites(recovery, after.log) : 0;
+  const isSilent = action.do === 'set' && verdict === 'torn tail';
+  const synced = after.log.records.length - (after.isTorn ? 1 : 0);
+  const lost = isSilent ? synced - keptWrites(recovery, after.log) : 0;
   const loss = lost > 0 ? ` ${plural(lost, 'synced write is', 'synced writes are')} lost.` : '';
   return [
     changeStep(passage),

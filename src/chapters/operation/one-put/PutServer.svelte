@@ -63,7 +63,7 @@ function conceptOf({ status }: PlacedCopy): string {
   <Server
     {node}
     {isDown}
-    label={role}
+    label={role || (timer ? 'timer' : '')}
     isLeader={node === leader}
     isCandidate={candidates.includes(node)}
     timerLeft={timer && Math.max(timer.deadlineTicks - player.nowTicks, 0) / timer.timeoutTicks}
@@ -121,10 +121,10 @@ function conceptOf({ status }: PlacedCopy): string {
   color: var(--accent);
 }
 
-/* The timer covers the edge of the memory row, so that nothing moves when it appears. */
+/* The timer covers the edge between two rows, so that nothing moves when it appears. */
 .server :global(.timer) {
   z-index: 1;
-  margin-block-end: -0.4em;
+  margin-block: -0.2em;
 }
 
 .rows {

@@ -25,6 +25,7 @@ export function storyButtons(player: AnyPlayer, moves: readonly Move[]): Button<
   const buttons = offered.map(({ label, actions }) => ({
     label: isOver ? `${label} instead` : label,
     action: () => player.actInstead(actions),
+    isManual: isOver, // under Step, another ending would look like the next moment of this one
   }));
   return isOver
     ? [...buttons, { label: 'Start over', action: () => player.reset(), isManual: true }]

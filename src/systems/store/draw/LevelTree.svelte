@@ -106,10 +106,10 @@ const titleOf = ({ number, level, entries, size, smallestKey, largestKey }: Tabl
   display: flex;
   flex-wrap: wrap;
   gap: 0 0.4em;
-  align-content: start;
+  align-content: end;
   height: calc(var(--span) * var(--pitch));
-  padding: 2px calc(100% - var(--label-width, 4rem) + 6px) 0 0;
-  border-block-start: 1px solid var(--line-strong);
+  padding: 0 calc(100% - var(--label-width, 4rem) + 6px) 2px 0;
+  border-block-end: 1px solid var(--line-strong);
   white-space: nowrap;
 }
 

@@ -14,7 +14,7 @@ import {
   writeText,
   wrongKeys,
 } from '../../../../src/chapters/durability/log-bytes/outcome.ts';
-import { flipLast } from '../../../../src/chapters/durability/log-bytes/predictions.ts';
+import { flipLast, TEAR_SIXTH } from '../../../../src/chapters/durability/log-bytes/predictions.ts';
 import {
   type LogBytesState,
   recoveryOf,
@@ -297,6 +297,19 @@ describe('the exercises', () => {
       ).at(-1);
     expect(lossAfter(230)).toMatch(/1 synced write is lost\.$/);
     expect(lossAfter(210, 200)).toMatch(/2 synced writes are lost\.$/);
+  });
+
+  test('a record that a power cut has torn does not count as synced', () => {
+    const told = sentencesAfter(logBytes, (player) =>
+      player.actInstead([...SCRIPT, TEAR_SIXTH, flipped(230)]),
+    );
+    expect(told.at(-1)).toMatch(/4 of 6 writes.* 1 synced write is lost\.$/);
+  });
+
+  test('an intact header is valid even if no record is', () => {
+    const { state } = resultOfRun(logBytes, [...SCRIPT, flipped(100)]);
+    const [header] = rowsOf(state.log);
+    expect(fateOf(recoveryOf(state, 'point-in-time'), state.log, header!)).toBe('kept');
   });
 
   const checks = { losesNothing, resurrectsKey, losesTheLastTwo };

@@ -22,7 +22,7 @@ test('durability/files-sync-crash: a file keeps its synced bytes, and some other
     [
       "The power cut erased the page cache, and the program had not synced orders C and D.",
       "This time, C was torn and D was lost. A torn write is one that only partly reached the disk.",
-      "The file has 904 bytes: 768 were already durable, and 136 remain by chance. Only a sync guarantees that data survives.",
+      "The file has 904 bytes, of which 768 were already durable. The other 136 remain by chance, and may be torn or wrong.",
     ]
   `);
   expect(player.stateAt(player.length).files[0]).toMatchObject({ size: 904, chanceBytes: 136 });
