@@ -1,11 +1,13 @@
-// node bench/site/phone.mjs [--visits N | --figures | --tabs | --live | --tour] [page ...]   `npm run build` first
+// node bench/site/phone.mjs [--visits N] [--against DIR] [--figures | --tabs | --live | --tour] [page ...]   `npm run build` first
 //
 // Measures the built site on a simulated mid-range phone: a CPU slowed 4 times, 150 ms of latency,
 // 1.6 Mbit/s, an empty cache and gzip. A reader leaves the page untouched for five seconds from the
 // start of the navigation, and then taps the opening figure's suggested button. The script reports
-// the median of three visits to each page, or of N:
+// the median of three visits to each chapter, or of N. --against alternates them with visits to
+// another build, such as that of a release.
 //
 //     first tap     time from the touch until a frame shows a change in the drawing or the caption
+//     frames        frame rate and CPU time per frame in the next three seconds
 //     paint         time of the first contentful paint
 //     ready         time at which the opening figure hydrated
 //     weight        bytes and requests until the figure responded
@@ -31,19 +33,10 @@ import { chromium } from 'playwright';
 import { base, outDir } from '../../scripts/build/address.mjs';
 import { launchOptions } from '../../scripts/chromium.mjs';
 import { SiteServer } from '../../scripts/site-server.ts';
+import { allChapters } from '../../src/site/contents.ts';
 import { anchorOf, stops } from '../../src/site/tour/stops.ts';
 
 const LIVE_PAGE = 'lab/database/';
-const PAGES = [
-  'tree/memtable/',
-  'transactions/isolation/',
-  'distribution/election/',
-  'distribution/commit/',
-  'operation/load/',
-  'sql/locks/',
-  'sql/joins/',
-  'challenges/fsync/',
-];
 const SLOWER = 4;
 const LINE = { latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 };
 const READING_MS = 5000;
@@ -53,6 +46,7 @@ const RESPONSE_MS_MAX = 60_000;
 const PLAYING_MS = 4000;
 const PLAYING_PERIODS = 3;
 const GLANCE_MS = 1500;
+const FIRST_PRESS_MS = 3000;
 const PLAY = '[data-control="play"]';
 
 /** Runs in the page. Resolves `globalThis.response` with the times of the visit. */
@@ -98,10 +92,10 @@ async function play(figure, forMs) {
   const fromMs = await new Promise(requestAnimationFrame);
   let [count, nowMs] = [0, fromMs];
   for (; nowMs - fromMs < forMs; count++) {
-    if (button.textContent.trim() === 'Play') button.click();
+    if (button?.textContent.trim() === 'Play') button.click();
     nowMs = await new Promise(requestAnimationFrame);
   }
-  if (button.textContent.trim() === 'Pause') button.click();
+  if (button?.textContent.trim() === 'Pause') button.click();
   return (count * 1000) / (nowMs - fromMs);
 }
 
@@ -151,8 +145,11 @@ async function visit(browser, address) {
     requests++;
   });
   const times = await readAndTap(page, () => page.goto(address, { waitUntil: 'commit' }));
+  const weight = { kilobytes: bytes / 1000, requests };
+  await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const speed = await measure(page.locator('main .figure').first(), devtools, FIRST_PRESS_MS);
   await page.context().close();
-  return { ...times, kilobytes: bytes / 1000, requests };
+  return { ...times, ...weight, ...speed };
 }
 
 /** Runs in the page. Scrolls to the opening figure's suggested button. @returns its center */
@@ -167,14 +164,19 @@ function aim() {
 
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
-async function sayVisits(browser, home, paths, count) {
+async function sayVisits(browser, sites, paths, count) {
   for (const path of paths) {
-    const visits = [];
-    for (let i = 0; i < count; i++) visits.push(await visit(browser, home + path));
-    const of = (name) => median(visits.map((one) => one[name])).toFixed(0);
-    console.log(
-      `${path || 'home'}: first tap ${of('responseMs')} ms, paint ${of('paintMs')} ms, ready ${of('readyMs')} ms, ${of('kilobytes')} kB in ${of('requests')} requests, longest task ${of('taskMs')} ms`,
-    );
+    const visits = sites.map(() => []);
+    for (let i = 0; i < count; i++)
+      for (const [index, { home }] of sites.entries())
+        visits[index].push(await visit(browser, home + path));
+    for (const [index, ofSite] of visits.entries()) {
+      const middle = (name) => median(ofSite.map((one) => one[name]));
+      const of = (name) => middle(name).toFixed(0);
+      console.log(
+        `${path || 'home'}${index > 0 ? ' (other)' : ''}: first tap ${of('responseMs')} ms, ${formatSpeed(middle('frames'), middle('frameMs'))}, paint ${of('paintMs')} ms, ready ${of('readyMs')} ms, ${of('kilobytes')} kB in ${of('requests')} requests, longest task ${of('taskMs')} ms`,
+      );
+    }
   }
 }
 
@@ -310,6 +312,9 @@ async function sayLive(browser, home) {
   console.log(`${all.length} played: at least ${Math.round(Math.min(...all))} frames/s`);
 }
 
+const chapters = () =>
+  pagesThatPlay().filter((path) => allChapters.some(({ slug }) => path === `${slug}/`));
+
 const pagesThatPlay = () =>
   globSync('**/index.html', { cwd: outDir })
     .filter((file) => readFileSync(join(outDir, file), 'utf8').includes('data-control="play"'))
@@ -322,18 +327,21 @@ const { values, positionals } = parseArgs({
     tabs: { type: 'boolean' },
     live: { type: 'boolean' },
     tour: { type: 'boolean' },
+    against: { type: 'string' },
     visits: { type: 'string', default: '3' },
   },
   allowPositionals: true,
 });
 const named = positionals.length > 0 ? positionals : undefined;
-const site = new SiteServer(outDir, base, { gzip: true });
-await site.start();
+const serve = (directory) => new SiteServer(directory, base, { gzip: true });
+const sites = [outDir, values.against].filter(Boolean).map(serve);
+const [site] = sites;
+await Promise.all(sites.map((one) => one.start()));
 const browser = await chromium.launch(await launchOptions());
 if (values.live) await sayLive(browser, site.home);
 else if (values.tour) await sayTour(browser, site.home, Number(values.visits));
 else if (values.figures || values.tabs)
   await sayFigures(browser, site.home, named ?? pagesThatPlay(), values.tabs);
-else await sayVisits(browser, site.home, named ?? PAGES, Number(values.visits));
+else await sayVisits(browser, sites, named ?? chapters(), Number(values.visits));
 await browser.close();
-await site.stop();
+await Promise.all(sites.map((one) => one.stop()));
