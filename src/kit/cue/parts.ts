@@ -18,10 +18,11 @@ let pointing: MutationObserver | undefined;
 /** Outlines these parts and no others, including any that the figure draws later. */
 export function point(figure: Element | null = null, part?: string): void {
   const outline = (): void => {
-    for (const one of document.querySelectorAll('[data-pointed]'))
-      one.removeAttribute('data-pointed');
+    for (const name of ['data-pointed', 'data-pointing'])
+      for (const one of document.querySelectorAll(`[${name}]`)) one.removeAttribute(name);
     const parts = partsIn(figure, part);
     for (const one of parts) one.setAttribute('data-pointed', '');
+    parts[0]?.closest('.figure-stage')?.setAttribute('data-pointing', '');
     scrollWithinFigure(parts[0]);
   };
   pointing?.disconnect();

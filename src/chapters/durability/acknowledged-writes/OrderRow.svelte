@@ -1,8 +1,9 @@
 <script lang="ts">
 // One order: its client, its copies in memory and on the disk, and the verdict if it is missing.
 // During a step, whatever differs between the step's two states travels to its place.
-import { easeSinInOut, interpolateNumber, scaleLinear } from 'd3';
+import { easeSinInOut, scaleLinear } from 'd3';
 import Laptop from '../../../kit/draw/Laptop.svelte';
+import { mix } from '../../../kit/draw/ramp.ts';
 import type { Between } from '../../../kit/play/run-player.svelte.ts';
 import Card from '../../../systems/store/draw/map/Card.svelte';
 import type { Entry } from '../../../systems/store/lsm/state.ts';
@@ -54,7 +55,7 @@ const source = $derived(
 const search = $derived(isSubject ? progress : 1);
 
 function travel(start: number, end: number, part = progress): number {
-  return interpolateNumber(start, end)(easeSinInOut(part));
+  return mix(start, end, easeSinInOut(part));
 }
 </script>
 

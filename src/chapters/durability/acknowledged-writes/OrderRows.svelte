@@ -49,7 +49,7 @@ function progressOf(id: number): number {
 </script>
 
 <div
-  class={['orders', { compact: isCompact }]}
+  class={['orders', { compact: isCompact, crowded: hasDiskCache }]}
   style:--media={hasDiskCache ? 3 : 2}
   style:--rows={Math.max(writes.length, isCompact ? 3 : 4)}
 >
@@ -155,7 +155,7 @@ ol {
   }
 
   /* Four columns leave no room for the icons, or for a name on two lines. */
-  .orders:has(:global([data-part='disk-cache'])) :global(.medium) {
+  .crowded :global(.medium) {
     white-space: nowrap;
 
     :global(svg) {

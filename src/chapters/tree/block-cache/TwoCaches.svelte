@@ -51,11 +51,19 @@ function attributesOf(id: string, place: string) {
     'data-current': id === current ? '' : undefined,
   };
 }
+
+/** On the container, the property would make every block inherit a change in each frame. */
+function growArrivals(caches: HTMLElement): void {
+  if (trips.length === 0) return;
+  const progress = String(player.leg?.progress ?? 1);
+  for (const block of caches.querySelectorAll<HTMLElement>('[data-arriving]'))
+    block.style.setProperty('--progress', progress);
+}
 </script>
 
 <div
   class="ui-stack caches"
-  style:--progress={player.leg?.progress}
+  {@attach growArrivals}
   {@attach travel(() => player.leg?.progress, trips)}
 >
   <Medium

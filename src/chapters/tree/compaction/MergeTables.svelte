@@ -1,8 +1,9 @@
 <script lang="ts">
 // A stack of tables, with a row for each table and a column for each key. A compaction writes its
 // output in the row above the stack: the entries that it keeps travel there, and the others fall.
-import { easeCubicInOut, interpolateNumber } from 'd3';
+import { easeCubicInOut } from 'd3';
 import { followAction, SCROLLER } from '../../../kit/draw/follow-action.ts';
+import { mix } from '../../../kit/draw/ramp.ts';
 import { plural } from '../../../kit/text/format.ts';
 import Card from '../../../systems/store/draw/map/Card.svelte';
 import type { Row } from '../../../systems/store/tables.ts';
@@ -23,8 +24,10 @@ let { now, before = now, progress = 1, onread }: Props = $props();
 const eased = $derived(easeCubicInOut(progress));
 const shelves = $derived(shelvesBetween(before, now, eased));
 const live = $derived(shelves.filter(({ concept }) => concept !== 'lost'));
-const rowCount = $derived(interpolateNumber(rowCountOf(before), rowCountOf(now))(eased));
-const keys = $derived(keysOf(shelves, [...MERGE_KEYS, now.key]));
+const rowCount = $derived(mix(rowCountOf(before), rowCountOf(now), eased));
+/** As text, the keys compare equal between frames, so the columns are not measured in each one. */
+const keysText = $derived(JSON.stringify(keysOf(shelves, [...MERGE_KEYS, now.key])));
+const keys: string[] = $derived(JSON.parse(keysText));
 /** The notes use the row above the tables, or a deleted input's if there is no such row. */
 const aboveRow = $derived((shelves[0]?.row ?? 0) + 1);
 const noteRow = $derived(aboveRow > rowCount && now.deleted[0] ? shelves[1]?.row : aboveRow);
@@ -165,7 +168,7 @@ const label = $derived(
           class="read"
           style:--column={columnOf(now.key)}
           style:--row={aboveRow - 1}
-          style:--reach={interpolateNumber(reachOf(before), reachOf(now))(eased)}
+          style:--reach={mix(reachOf(before), reachOf(now), eased)}
         ></span>
       {/if}
     </div>
@@ -290,7 +293,9 @@ small {
 }
 
 .read {
-  height: calc((var(--row) - var(--reach)) * var(--pitch));
+  height: var(--pitch);
+  scale: 1 calc(var(--row) - var(--reach));
+  transform-origin: top;
   background: linear-gradient(var(--c-current) 0 0) center / 3px 100% no-repeat;
 }
 

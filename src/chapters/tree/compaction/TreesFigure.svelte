@@ -1,9 +1,9 @@
 <script lang="ts">
 // The figure of two trees, which compares leveled and tiered compaction on the same writes. Between
 // the stores, a pile for each collects the tables that its compactions have written.
-import { interpolateNumber, sum } from 'd3';
+import { sum } from 'd3';
 import Medium from '../../../kit/draw/Medium.svelte';
-import { ramp } from '../../../kit/draw/ramp.ts';
+import { mix, ramp } from '../../../kit/draw/ramp.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import { capitalize, cssPercent } from '../../../kit/text/format.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
@@ -42,7 +42,7 @@ const pileMax = $derived(Math.max(PILE_BYTES, ...POLICIES.map((one) => bytesOf(e
 
 function rewrittenBy(policy: Policy): number {
   const [from, to] = [bytesOf(before[policy].outputs), bytesOf(now[policy].outputs)];
-  return interpolateNumber(from, to)(ramp(progress, COPY));
+  return mix(from, to, ramp(progress, COPY));
 }
 </script>
 

@@ -1,6 +1,6 @@
 // The rows of MergeTables.svelte. The newest table is on top, even while a compaction is writing it.
 
-import { interpolateNumber } from 'd3';
+import { mix } from '../../../kit/draw/ramp.ts';
 import { installedOf, type MergeState } from './merge-projection.ts';
 import { type SmallTable, TABLES_MAX } from './merge-world.ts';
 
@@ -44,7 +44,7 @@ export function shelvesBetween(before: MergeState, after: MergeState, progress: 
   const earlier = shelvesOf(before);
   return shelvesOf(after).map((shelf) => {
     const from = earlier.find(({ number }) => number === shelf.number)?.row;
-    const row = interpolateNumber(from ?? rowCountOf(before) + 1, shelf.row)(progress);
+    const row = mix(from ?? rowCountOf(before) + 1, shelf.row, progress);
     return { ...shelf, row, opacity: from ? 1 : progress };
   });
 }

@@ -1,8 +1,8 @@
 // The positions of a store's slabs between two states. Flushed tables drop in, and a compaction's
 // inputs sink into its output level, where the outputs replace them.
 
-import { easeCubicInOut, interpolateNumber } from 'd3';
-import { ramp } from '../../../kit/draw/ramp.ts';
+import { easeCubicInOut } from 'd3';
+import { mix, ramp } from '../../../kit/draw/ramp.ts';
 import { type Slab, slabsOf, stacked } from './slabs.ts';
 import type { SideState } from './trees-projection.ts';
 
@@ -32,7 +32,7 @@ export function slabsBetween(
     tables.some((table) => table.number === number);
   const yOf = ({ level, bottom }: Slab) => floorOf(level) + bottom;
   const move = (from: number, to: number, span: readonly number[]) =>
-    interpolateNumber(from, to)(easeCubicInOut(ramp(progress, span)));
+    mix(from, to, easeCubicInOut(ramp(progress, span)));
 
   const inputs = earlier.filter((slab) => !isIn(later, slab) && progress < 1);
   const outputLevelOf = (input: Slab) =>

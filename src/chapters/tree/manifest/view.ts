@@ -66,12 +66,20 @@ export function tablesOf(state: ManifestState): TableFile[] {
   });
 }
 
+/** The narration asks for the same tables at every event. */
+const knownKeys = new WeakMap<FileState, string[]>();
+
 /** The tables are so small that the store writes each with one append. */
 function keysIn(file: FileState): string[] {
-  if (file.size === 0) return [];
-  const files = new FaultyFiles();
-  files.create(file.name).append(bytesOf(file));
-  return readRows(files, numberOf(file.name)).map(({ key }) => key);
+  if (file.size > 0 && !knownKeys.has(file)) {
+    const files = new FaultyFiles();
+    files.create(file.name).append(bytesOf(file));
+    knownKeys.set(
+      file,
+      readRows(files, numberOf(file.name)).map(({ key }) => key),
+    );
+  }
+  return knownKeys.get(file) ?? [];
 }
 
 export function superblocksOf(state: ManifestState): (Item & { manifest: number | undefined })[] {
