@@ -1,14 +1,22 @@
-<script lang="ts">
+<script lang="ts" module>
 // The chapter's opening figure, in which group commit races a store that syncs each write.
+import { prepare } from '../../../kit/play/history.ts';
+import { groupCommit } from './scenario.ts';
+
+await prepare(groupCommit);
+</script>
+
+<script lang="ts">
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import RadioRow from '../../../kit/ui/RadioRow.svelte';
 import Lanes from './Lanes.svelte';
-import { groupCommit, LOADS, loadUnder, settingsIn } from './scenario.ts';
+import { LOADS, loadUnder, settingsIn } from './scenario.ts';
 import type { Load } from './world.ts';
 
 const player = new Player(groupCommit);
 const { load } = $derived(settingsIn(player.run.history.actions));
+player.expectInstead(loadUnder({}, settingsIn(groupCommit.script).load));
 
 /** Also restores the rules that only a cue can change. */
 function start(chosen: Load | undefined): void {

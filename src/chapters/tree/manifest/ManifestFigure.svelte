@@ -1,14 +1,19 @@
-<script lang="ts">
+<script lang="ts" module>
 // The manifest figure, which shows how manifest edits determine the files that make up the
 // database.
+import { prepare } from '../../../kit/play/history.ts';
+import { manifest } from './scenario.ts';
 
+await prepare(manifest);
+</script>
+
+<script lang="ts">
 import { tablesText } from '../../../kit/events/store.ts';
 import { Player } from '../../../kit/play/player.svelte.ts';
 import Figure from '../../../kit/ui/Figure.svelte';
 import { durableCopies } from '../../../systems/store/durable-copies.ts';
 import { tablesAfterRestart } from './forecast.ts';
 import ManifestStage from './ManifestStage.svelte';
-import { manifest } from './scenario.ts';
 import { unsyncedOf } from './view.ts';
 
 const player = new Player(manifest);
