@@ -155,12 +155,12 @@ ol {
   }
 
   /* Four columns leave no room for the icons, or for a name on two lines. */
-  .crowded :global(.medium) {
-    white-space: nowrap;
+  .crowded :global(.medium svg) {
+    display: none;
+  }
 
-    :global(svg) {
-      display: none;
-    }
+  .crowded :global(.medium p) {
+    white-space: nowrap;
   }
 }
 </style>
