@@ -76,7 +76,7 @@ test('diverged logs are reconciled, by keyboard', async ({ watched: page }) => {
   expect(logs[0]?.length).toBeGreaterThan(2);
   expect(new Set(logs.map(String)).size).toBe(1);
   // The suggested button now shows another ending, which Step must not play as the next moment.
-  await expect(figure.getByRole('button', { name: 'Step', exact: true })).toBeDisabled();
+  await expect(figure.getByRole('button', { name: 'Step forward' })).toBeDisabled();
 });
 
 test('figure 8: the prediction shows that an entry on a majority may be lost', {
