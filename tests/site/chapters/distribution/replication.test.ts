@@ -20,7 +20,7 @@ import {
 } from '../../../../src/chapters/distribution/replication/story.ts';
 import { resultOfRun } from '../../../../src/kit/exercise/history.ts';
 import { captionText } from '../../../../src/kit/text/caption.ts';
-import type { RaftAction, Timed } from '../../../../src/systems/raft/actions.ts';
+import type { RaftAction } from '../../../../src/systems/raft/actions.ts';
 import { cutOffRows } from '../../../../src/systems/raft/draw/logs/layout.ts';
 import { contentsOf } from '../../../../src/systems/raft/entries.ts';
 import { confirmedBy } from '../../../../src/systems/raft/scene.ts';
@@ -213,9 +213,9 @@ describe('a crash during a write', () => {
   test('an acknowledged write keeps its majority while the leader is replaced', () => {
     const given = [...ready, put('1')];
     const { action } = serverButtons(resultOfRun(replication, given).state, 3)[0]!;
-    const crash = action as Timed;
     for (const events of [1, 20, 40, undefined]) {
-      const { state } = resultOfRun(replication, [...given, { ...crash, events }]);
+      const crash = { ...action, events } as RaftAction;
+      const { state } = resultOfRun(replication, [...given, crash]);
       expect(latestWrite(state)!.confirmed.length, `after ${events}`).toBeGreaterThanOrEqual(3);
     }
   });
